@@ -1,7 +1,6 @@
 //! The places at which a program mentions its variables, and what it does with them there.
 
 use crate::ast::{Expression, ExpressionKind as Kind, Operator, StatementKind, all_statements};
-use crate::diagnostic::SourceLocation;
 use crate::library::{Builtin, Method};
 use crate::value::Value;
 use crate::variables::{FunctionId, Name, Variables};
@@ -19,24 +18,18 @@ pub enum Usage {
     Other,
 }
 
-/// A variable with the subscripts that follow it. `p.name` mentions the process variable `name`.
-pub struct Mention<'a> {
-    pub at: SourceLocation,
-    /// The value of each key that is a constant.
-    pub keys: Vec<Option<&'a Value>>,
-    pub usage: Usage,
-}
-
-pub type Mentions<'a> = BTreeMap<Name, Vec<Mention<'a>>>;
+/// The uses of each variable as a whole, without a subscript. `p.name` mentions the process variable
+/// `name`.
+pub type Mentions = BTreeMap<Name, Vec<Usage>>;
 
 struct Finder<'a> {
     variables: &'a Variables<'a>,
     globals: BTreeMap<&'a str, Name>,
     function: FunctionId,
-    mentions: Mentions<'a>,
+    mentions: Mentions,
 }
 
-pub fn find<'a>(variables: &'a Variables<'a>) -> Mentions<'a> {
+pub fn find(variables: &Variables) -> Mentions {
     let all = (0..).zip(&variables.program.variables);
     let globals = all.map(|(index, it)| (it.name.as_str(), Name::Global(index))).collect();
     let mut finder = Finder { variables, globals, function: 0, mentions: Mentions::new() };
@@ -63,35 +56,34 @@ pub fn find<'a>(variables: &'a Variables<'a>) -> Mentions<'a> {
     finder.mentions
 }
 
-impl<'a> Finder<'a> {
-    fn visit(&mut self, it: &'a Expression, usage: Usage) {
-        let mut keys = Vec::new();
+impl Finder<'_> {
+    fn visit(&mut self, it: &Expression, usage: Usage) {
+        let mut is_whole = true;
         let mut root = it;
         while let (Kind::Subscript, [collection, key]) = (&root.kind, &root.parts[..]) {
             self.visit(key, Usage::Other);
-            let constant = if let Kind::Constant(value) = &key.kind { Some(value) } else { None };
-            if let Some(Value::Text(attribute)) = constant
+            if is_whole
+                && let Kind::Constant(Value::Text(attribute)) = &key.kind
                 && let Some(&name) = self.globals.get(&**attribute)
                 && !matches!(collection.variable(), Some(Kind::Global(_)))
             {
-                self.add(name, it, &keys, usage);
+                self.mentions.entry(name).or_default().push(usage);
             }
-            keys.insert(0, constant);
+            is_whole = false;
             root = collection;
         }
 
         if let Some(name) = self.variables.name(root, self.function) {
-            return self.add(name, it, &keys, usage);
+            if is_whole {
+                self.mentions.entry(name).or_default().push(usage);
+            }
+            return;
         }
-        let usage = if keys.is_empty() { usage } else { Usage::Other };
+
+        let usage = if is_whole { usage } else { Usage::Other };
         for (index, part) in root.parts.iter().enumerate() {
             self.visit(part, usage_of_part(root, index, usage));
         }
-    }
-
-    fn add(&mut self, name: Name, it: &Expression, keys: &[Option<&'a Value>], usage: Usage) {
-        let mention = Mention { at: it.at, keys: keys.to_vec(), usage };
-        self.mentions.entry(name).or_default().push(mention);
     }
 }
 

@@ -6,7 +6,7 @@
 
 use crate::ast::{ExpressionKind, StatementKind, all_statements};
 use crate::library::Method;
-use crate::mentions::{Mention, Mentions, Usage};
+use crate::mentions::{Mentions, Usage};
 use crate::value::Value;
 use crate::variables::{Name, Type, Variables, assignments};
 
@@ -25,15 +25,14 @@ pub enum OrderUse {
 pub fn find_order_uses(variables: &Variables, mentions: &Mentions) -> Vec<OrderUse> {
     let new_dicts = count_new_dicts(variables);
     let use_of_variable = |(index, new_dicts): (u16, usize)| {
-        let mentions = mentions.get(&Name::Global(index)).into_iter().flatten();
-        let whole: Vec<&Mention> = mentions.filter(|it| it.keys.is_empty()).collect();
+        let uses = mentions.get(&Name::Global(index)).map_or(&[][..], Vec::as_slice);
 
         // After any other assignment, the dict may have a second name.
-        let assigned = whole.iter().filter(|it| it.usage == Usage::Target).count();
+        let assigned = uses.iter().filter(|it| **it == Usage::Target).count();
         if assigned != new_dicts || new_dicts == 0 {
             return OrderUse::Any;
         }
-        whole.iter().map(|it| order_use(it.usage)).max().unwrap_or(OrderUse::None)
+        uses.iter().copied().map(order_use).max().unwrap_or(OrderUse::None)
     };
     (0..).zip(new_dicts).map(use_of_variable).collect()
 }

@@ -219,9 +219,8 @@ pub fn compile(source: &str) -> Result<Arc<Program>, Vec<Diagnostic>> {
     }
 
     let variables = Variables::new(&program);
-    let mentions = mentions::find(&variables);
-    let differences = find_differences(&variables, &mentions);
-    let order_uses = find_order_uses(&variables, &mentions);
+    let differences = find_differences(&variables);
+    let order_uses = find_order_uses(&variables, &mentions::find(&variables));
     for (variable, order_use) in program.variables.iter_mut().zip(order_uses) {
         variable.order_use = order_use;
     }

@@ -77,7 +77,7 @@ pub(super) fn run_warnings(scripts: &[&ScriptProcess], language: Language) -> Ve
 
 /// Returns the warning of a [kind](RunWarning::kind), if this version knows it.
 pub fn run_warning(line: u32, kind: u32, language: Language) -> Option<RunWarning> {
-    let warning = Difference::ALL.get(kind as usize)?.warning(line);
+    let warning = Difference::from_number(kind)?.warning(line);
     Some(RunWarning { line, kind, text: warning.message(language).to_owned() })
 }
 

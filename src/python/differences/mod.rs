@@ -8,7 +8,6 @@ mod accesses;
 mod assertions;
 mod closures;
 mod default_dicts;
-mod heaps;
 mod iterators;
 pub mod runtime;
 mod sends;
@@ -17,21 +16,19 @@ use crate::ast::{Collection, Expression, ExpressionKind};
 use crate::class::ClassKind;
 use crate::diagnostic::{Diagnostic, diagnostic};
 use crate::library::Builtin;
-use crate::mentions::Mentions;
 use crate::program::Program;
 use crate::value::{Callable, Value};
 use crate::variables::Variables;
 use accesses::Accesses;
 
 /// Returns the differences that the source shows.
-pub fn find_differences(variables: &Variables, mentions: &Mentions) -> Vec<Diagnostic> {
+pub fn find_differences(variables: &Variables) -> Vec<Diagnostic> {
     let program = variables.program;
     let accesses = Accesses::new(variables);
 
     let mut all = default_dicts::find(&accesses);
     all.extend(closures::find(program));
     all.extend(iterators::find(&accesses));
-    all.extend(heaps::find(variables, mentions));
     all.extend(sends::find(program));
     all.extend(assertions::find(program));
     for (index, function) in program.all_code().enumerate() {

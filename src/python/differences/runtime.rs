@@ -7,7 +7,7 @@ use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
 use crate::value::Value;
 use std::cell::Cell;
 
-/// A kind of warning. Links store its position in [`Self::ALL`].
+/// A kind of warning. Links store its number, so none is ever used again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Difference {
     /// A loop changed an object from which its items were computed in advance.
@@ -23,9 +23,8 @@ pub enum Difference {
     Identity,
     /// A `Counter` or a `defaultdict` was told from an equal dict.
     KindOfDict,
-    UnsortedHeap,
     /// One change reached both a `disk` variable and a volatile one.
-    SharedWithDisk,
+    SharedWithDisk = 9,
     /// The top level changed a `disk` variable that a restart had restored.
     DiskWriteAtTopLevel,
     /// A property returned a collection of truth values.
@@ -55,8 +54,7 @@ thread_local! {
 }
 
 impl Difference {
-    /// All kinds, in the order of their declaration.
-    pub const ALL: [Self; 21] = [
+    const ALL: [Self; 20] = [
         Self::EagerItems,
         Self::SharedDefault,
         Self::LostOrder,
@@ -65,7 +63,6 @@ impl Difference {
         Self::Unordered,
         Self::Identity,
         Self::KindOfDict,
-        Self::UnsortedHeap,
         Self::SharedWithDisk,
         Self::DiskWriteAtTopLevel,
         Self::UnreducedConditions,
@@ -79,6 +76,11 @@ impl Difference {
         Self::UnsupportedObject,
         Self::TooManyOrders,
     ];
+
+    /// Returns the kind that has this number in a link.
+    pub fn from_number(number: u32) -> Option<Self> {
+        Self::ALL.into_iter().find(|it| *it as u32 == number)
+    }
 
     /// True for a limit of the interpreter, at which a step or a property stops.
     pub fn is_limit(self) -> bool {
@@ -143,11 +145,6 @@ impl Difference {
                 at,
                 "Unlike in Python, a `Counter` or `defaultdict` differs here from a dict with the same counts or entries. Convert it with `dict(...)`.",
                 "与 Python 不同，这里的 `Counter` 或 `defaultdict` 不等于内容相同的字典。请用 `dict(...)` 转换。"
-            ),
-            Self::UnsortedHeap => diagnostic!(
-                at,
-                "This list is not sorted. It is sorted first here, while Python takes it for a heap. Call `heapify` before.",
-                "这个列表不是有序的。这里会先把它排序，而 Python 直接把它当作堆。请先调用 `heapify`。"
             ),
             Self::SharedWithDisk => diagnostic!(
                 at,

@@ -6,7 +6,6 @@ use super::operation::{entry, number};
 use super::{EvalResult, EvalStop, Interpreter};
 use crate::ast::{Collection, Expression, Operator};
 use crate::diagnostic::{SourceLocation, diagnostic};
-use crate::differences::runtime::Difference;
 use crate::library::{Builtin, Method};
 use crate::value::{Identity, Items, Measure, Value, find_dict_entry, total_size};
 use std::sync::Arc;
@@ -35,8 +34,7 @@ impl Interpreter<'_> {
         at: SourceLocation,
     ) -> EvalResult<Value> {
         use Method::{
-            DifferenceUpdate, Extend, HeapPop, HeapPush, Heapify, IntersectionUpdate, Sort,
-            SymmetricDifferenceUpdate, Update,
+            DifferenceUpdate, Extend, IntersectionUpdate, Sort, SymmetricDifferenceUpdate, Update,
         };
         arguments.check(method.signature(), at)?;
         self.spend(total_size(&arguments.positional), at)?;
@@ -50,20 +48,23 @@ impl Interpreter<'_> {
             return Ok(first);
         }
 
-        let reorders = matches!(method, Sort | Heapify | HeapPush | HeapPop);
+        if let Value::List(items) = &receiver
+            && method.is_function()
+        {
+            return self.change_heap(&receiver, items, method, &arguments.positional, at);
+        }
+
         let combines = matches!(
             method,
             Extend | Update | DifferenceUpdate | IntersectionUpdate | SymmetricDifferenceUpdate
         );
-        if !reorders && !combines {
+        if method != Sort && !combines {
             let arguments = &arguments.positional;
             return self.change(receiver, at, |it| mutate_in_place(it, method, arguments, at));
         }
 
-        let mut new = self.rebuild(&receiver, method, arguments, at)?;
-        let result =
-            if method == HeapPop { remove(&mut new, &Value::Int(0), at)? } else { Value::None };
-        self.overwrite(&receiver, new, at).map(|()| result)
+        let new = self.rebuild(&receiver, method, arguments, at)?;
+        self.overwrite(&receiver, new, at).map(|()| Value::None)
     }
 
     /// Returns the new value of the receiver of a method that may change all its items.
@@ -75,23 +76,12 @@ impl Interpreter<'_> {
         at: SourceLocation,
     ) -> EvalResult<Value> {
         let all = &arguments.positional[..];
-        if let (Value::List(items), Method::HeapPush | Method::HeapPop) = (old, method)
-            && !items.is_sorted()
-        {
-            Difference::UnsortedHeap.note();
-        }
         match (old, method) {
             (Value::List(_), Method::Extend) => {
                 let more = Value::List(self.items_of(&all[0], at)?);
                 self.operate(Operator::Plus, old, &more, at)
             }
-            // A sorted list is a valid heap.
-            (Value::List(_), Method::Sort | Method::Heapify | Method::HeapPop) => {
-                self.sorted(old, arguments, at)
-            }
-            (Value::List(items), Method::HeapPush) => {
-                self.sorted(&Value::list([&items[..], all].concat()), arguments, at)
-            }
+            (Value::List(_), Method::Sort) => self.sorted(old, arguments, at),
             (Value::Set(_), _) if let Some(operator) = set_operator(method) => {
                 self.fold_sets(old, operator, all, at)
             }
@@ -337,7 +327,7 @@ fn mutate_in_place(
     Ok(Value::None)
 }
 
-fn empty_error(at: SourceLocation) -> EvalStop {
+pub(super) fn empty_error(at: SourceLocation) -> EvalStop {
     diagnostic!(
         at,
         "There is nothing to remove. Check first, as in `if waiting:`.",

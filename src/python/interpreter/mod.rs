@@ -28,6 +28,7 @@ mod counter;
 mod effect;
 mod expression;
 mod fraction;
+mod heap;
 mod iterator;
 mod method;
 mod object;

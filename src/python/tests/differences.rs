@@ -47,7 +47,7 @@ fn in_handler(body: &str) -> String {
 
 /// Code with a warning from the compiler, a part of the warning, and the code that it advises. The
 /// assertions hold in CPython.
-const COMPILER_WARNINGS: [(&str, &str, &str); 11] = [
+const COMPILER_WARNINGS: [(&str, &str, &str); 10] = [
     (
         "def add(x=[]): ; > x.append(1) ; add()",
         "at each call",
@@ -75,18 +75,13 @@ const COMPILER_WARNINGS: [(&str, &str, &str); 11] = [
         "only once",
         "x = {} ; if 1 not in x: ; > x[1] = take() ; assert x[1] == 1",
     ),
-    (
-        "x = [3] ; heappush(x, 1) ; heappush(x, 2) ; log(x[1])",
-        "A heap",
-        "x = [3] ; heappush(x, 1) ; heappush(x, 2) ; assert sorted(x)[1] == 2 and x[0] == 1",
-    ),
     ("kept = hash('a') % n", "`hash`", "assert sum(ord(c) for c in 'a') % n == 1"),
     ("kept = '\\101'", "escape", "assert '\\x41' == 'A'"),
     ("kept = '\\N{BULLET}'", "escape", "assert '\\u2022' == '•'"),
 ];
 
 /// The same for the warnings that only a run gives.
-const RUNTIME_WARNINGS: [(&str, &str, &str); 15] = [
+const RUNTIME_WARNINGS: [(&str, &str, &str); 14] = [
     (
         "kept = next(iter(dict.fromkeys({8, 1})))",
         "Sets are sorted",
@@ -132,11 +127,6 @@ const RUNTIME_WARNINGS: [(&str, &str, &str); 15] = [
         "kept = Counter({'a': 0}) == Counter()",
         "dict(...)",
         "assert dict(Counter({'a': 0})) != dict(Counter())",
-    ),
-    (
-        "x = [3, 1] ; kept = heappop(x)",
-        "heapify",
-        "x = [3, 1] ; heapify(x) ; assert heappop(x) == 1",
     ),
 ];
 

@@ -75,6 +75,8 @@ x = [0, 1, 2] ; x[«::2¦::-1¦2:1¦9:¦:»] = «[]¦'ab'¦(7, 8, 9)» ; x
 «[0, 1, 2]¦'abc'¦(0, 1, 2)»[«-9:9¦::-1¦9::-2¦None:None¦True¦3»]
 x = deque(«¦[1, 2]») ; x.appendleft(0) ; (x.popleft(), x.«popleft()¦pop()», list(x))
 x = «[]¦[3, 1, 2]» ; heapify(x) ; heappush(x, 2) ; (heappop(x), heappop(x), len(x))
+x = list(«'ab'¦'cba'¦'dcabe'¦'gfedcba'¦'badcbadc'») ; «heapify(x)¦heappush(x, 'b')¦heappop(x)» ; «pass¦heappush(x, 'a')¦heappop(x)» ; x
+x = [] ; [heappush(x, [key]) for key in «'aaaaa'¦'babab'»] ; y = list(x) ; [[it is top for it in y] for top in [heappop(x) for _ in y]]
 x = {1, 2} ; x.«add(1)¦discard(3)¦remove(3)¦remove(1)¦clear()¦update()¦update([3], {4: 5})» ; sorted(x)
 x = {1, 2} ; x.«difference_update¦intersection_update¦symmetric_difference_update»(«x¦[2, 2, 3]¦()») ; sorted(x)
 x = «set()¦{1}» ; (x.pop(), x)
