@@ -146,6 +146,10 @@ impl Value {
         Self::Record(Arc::new(fields.into_object()))
     }
 
+    pub(crate) fn is_lock(&self) -> bool {
+        self.class().is_some_and(|class| class.is_lock())
+    }
+
     /// Creates a process as a property sees it. The attributes are sorted by name, and include `me`.
     pub(crate) fn process(attributes: Vec<(Self, Self)>) -> Self {
         Self::Dict(Arc::new(Items::of_class(attributes, PROCESS.clone()).into_object()))

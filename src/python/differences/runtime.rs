@@ -47,6 +47,8 @@ pub enum Difference {
     UnsupportedObject,
     /// A set is too large to try its orders.
     TooManyOrders,
+    /// A lock became a key or an item of a set, which is a copy.
+    LockAsKey,
 }
 
 thread_local! {
@@ -54,7 +56,7 @@ thread_local! {
 }
 
 impl Difference {
-    const ALL: [Self; 20] = [
+    const ALL: [Self; 21] = [
         Self::EagerItems,
         Self::SharedDefault,
         Self::LostOrder,
@@ -75,6 +77,7 @@ impl Difference {
         Self::LargeArgument,
         Self::UnsupportedObject,
         Self::TooManyOrders,
+        Self::LockAsKey,
     ];
 
     /// Returns the kind that has this number in a link.
@@ -200,6 +203,11 @@ impl Difference {
                 at,
                 "Unlike in Python, an object cannot contain itself, a nested function cannot outlive its call, and a property's constant cannot change. A run is not checked beyond this line.",
                 "与 Python 不同，对象不能包含自身，嵌套函数不能在外层调用结束后继续使用，性质读取的常量也不能修改。运行到这一行之后不再检查。"
+            ),
+            Self::LockAsKey => diagnostic!(
+                at,
+                "Unlike in Python, a lock cannot be a key of a dict or an item of a set. Use the name of what it protects there.",
+                "与 Python 不同，锁不能作为字典的键或集合的元素。请改用它所保护的对象的名字。"
             ),
             Self::TooManyOrders => diagnostic!(
                 at,

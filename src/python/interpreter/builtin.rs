@@ -359,7 +359,7 @@ fn is_instance(value: &Value, class: &Value, at: SourceLocation) -> EvalResult<b
         Some(Callable::Builtin(Builtin::Int)) => number(value).is_some(),
         Some(Callable::Builtin(Builtin::FrozenSet)) => matches!(value, Value::Set(_)),
         Some(Callable::Builtin(Builtin::Deque)) => matches!(value, Value::List(_)),
-        Some(Callable::Builtin(Builtin::Lock)) => value.class().is_some_and(|it| it.is_lock()),
+        Some(Callable::Builtin(Builtin::Lock)) => value.is_lock(),
         Some(Callable::Builtin(Builtin::Dict)) => matches!(value, Value::Dict(_)),
         Some(Callable::Builtin(class)) if class.is_type() => type_of(value) == Some(*class),
         _ => {

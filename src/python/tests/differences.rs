@@ -81,7 +81,17 @@ const COMPILER_WARNINGS: [(&str, &str, &str); 10] = [
 ];
 
 /// The same for the warnings that only a run gives.
-const RUNTIME_WARNINGS: [(&str, &str, &str); 14] = [
+const RUNTIME_WARNINGS: [(&str, &str, &str); 16] = [
+    (
+        "kept = len({asyncio.Lock(), asyncio.Lock()})",
+        "what it protects",
+        "x = {'a': asyncio.Lock(), 'b': asyncio.Lock()} ; assert len(set(x)) == 2",
+    ),
+    (
+        "kept = sorted([asyncio.Lock(), asyncio.Lock()])",
+        "cannot order",
+        "x = {'b': asyncio.Lock(), 'a': asyncio.Lock()} ; assert [x[it] for it in sorted(x)][0] == x['a']",
+    ),
     (
         "kept = next(iter(dict.fromkeys({8, 1})))",
         "Sets are sorted",

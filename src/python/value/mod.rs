@@ -78,6 +78,10 @@ impl Ord for Value {
                 a.missing.cmp(&b.missing)
             }),
             (Self::Function(a), Self::Function(b)) => a.cmp(b),
+            // A lock equals only itself. The order of two is arbitrary, and gets a warning.
+            (Self::Record(a), Self::Record(b)) if self.is_lock() && other.is_lock() => {
+                a.identity.cmp(&b.identity)
+            }
             (Self::Record(a), Self::Record(b)) => (&a.class, &a.all).cmp(&(&b.class, &b.all)),
             (Self::Member(i, a), Self::Member(j, b)) => (a, i).cmp(&(b, j)),
             // Booleans come first, which agrees with Python only beside numbers from 2 on.

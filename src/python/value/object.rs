@@ -1,6 +1,7 @@
 //! Objects: the values that have an identity, and can be changed.
 
 use super::{Callable, Measure, Value};
+use crate::differences::runtime::Difference;
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::convert::Infallible;
@@ -173,6 +174,9 @@ impl Value {
     fn frozen(&self) -> Self {
         if self.is_process() {
             return self.clone();
+        }
+        if self.is_lock() {
+            Difference::LockAsKey.note();
         }
         let value = self.replace_parts(&mut |part| Some(part.frozen()));
         value.unwrap_or_else(|| self.clone()).with_identity(None)

@@ -9,6 +9,7 @@ import sys
 from pathlib import Path
 
 IMPORTS = """
+from asyncio import Lock
 from collections import Counter, defaultdict, deque, namedtuple
 from copy import copy, deepcopy
 from dataclasses import asdict, astuple, dataclass, replace
@@ -61,6 +62,8 @@ type(«{}¦Counter()¦defaultdict(int)») == «dict¦Counter¦defaultdict»
 x = Word.AB ; «len(x)¦x[0]¦x[:1]¦list(x)¦max(x)¦'a' in x¦x in 'abc'¦x + 'c'¦x.upper()¦x.value»
 «ord('票')¦ord('')¦ord('ab')¦chr(0x7968)¦chr(-1)»
 («True¦0¦-8»).bit_length()
+a = Lock() ; b = «a¦Lock()¦copy(a)» ; «a == b¦a != b¦a in [b]¦[a] == [b]¦(0, a) in [(0, b)]¦Box(a) == Box(b)¦{0: a} == {0: b}¦[a].count(b)¦[a, b].index(b)¦a == b == a»
+x = [Lock(), Lock()] ; a = x[0] ; x.remove(x[1]) ; x[0] is a
 x = [[1]] ; y = «copy¦deepcopy¦list»(x) ; y[0].append(2) ; x
 «asdict¦astuple¦replace»(Box([1]))
 Pair(1, 2).«_asdict()¦_replace()¦_replace(y=3)¦index(2)¦count(3)»

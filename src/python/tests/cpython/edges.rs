@@ -11,7 +11,7 @@ const CLASSES: &str = "Pair = namedtuple('Pair', 'x y')\n@dataclass\nclass Box:\
 
 /// The functions that Python lacks, or whose results are random, vary, or are no values.
 const NOT_COMPARABLE: &str = "choice set_timer cancel_timer propose decide deliver stamp ignore log \
-    submit respond randint randrange sample print hash now spawn create_task Lock";
+    submit respond randint randrange sample print hash now spawn create_task";
 
 /// Returns the `repr` of a case's result, or `error`, and whether there was a warning.
 fn run(case: &str) -> (String, bool) {
