@@ -21,7 +21,15 @@ static PROCESS: LazyLock<Arc<Class>> =
 fn built_in(index: u32, name: &str, names: Vec<String>) -> Arc<Class> {
     let (index, name) = (index as usize, name.to_owned());
     let kind = ClassKind::Dataclass { is_frozen: false, is_ordered: false };
-    Arc::new(Class { index, name, kind, names, values: Vec::new(), constructor: 0 })
+    Arc::new(Class {
+        index,
+        name,
+        kind,
+        names,
+        values: Vec::new(),
+        constants: Vec::new(),
+        constructor: 0,
+    })
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,6 +55,8 @@ pub struct Class {
     pub(crate) names: Vec<String>,
     /// The value of each of an enum's members.
     pub(crate) values: Vec<Value>,
+    /// The name and the value of each `ClassVar`.
+    pub(crate) constants: Vec<(String, Value)>,
     /// The index of the closure whose parameters and defaults are those of the fields.
     pub(crate) constructor: usize,
 }
@@ -73,8 +83,13 @@ impl Class {
         if self.is_enum() {
             matches!(name, "name" | "value")
         } else {
-            self.position(name).is_some()
+            self.position(name).is_some() || self.constant(name).is_some()
         }
+    }
+
+    /// Returns the value of a `ClassVar`.
+    pub(crate) fn constant(&self, name: &str) -> Option<&Value> {
+        self.constants.iter().find(|(known, _)| known == name).map(|(_, value)| value)
     }
 
     /// Returns the first member with this value. Later ones are its aliases.

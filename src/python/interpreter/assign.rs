@@ -344,6 +344,12 @@ pub(super) fn put(
                 "`{name}` 不可修改。请创建修改后的副本：`x = {call}field=value)`。"
             )
         }
+        Value::Record(fields) if class_variable(fields, key).is_some() => fail_at_limit!(
+            UnsupportedObject,
+            at,
+            "A `ClassVar` cannot change. Make it a field, or a top-level variable.",
+            "`ClassVar` 不能修改。请把它改成字段或顶层变量。"
+        ),
         Value::List(items) | Value::Record(items) => {
             let index = item_index(items, key, at)?;
             Arc::make_mut(items).modify_items(|all| all[index] = value);
@@ -423,11 +429,20 @@ fn list_index(length: usize, key: &Value, at: SourceLocation) -> EvalResult<usiz
     )
 }
 
+/// Returns the `ClassVar` that `key` names in a record with these fields.
+fn class_variable<'v>(fields: &'v Items<Value>, key: &Value) -> Option<&'v Value> {
+    let Value::Text(name) = key else { return None };
+    fields.class()?.constant(name)
+}
+
 /// Returns `value[key]` for a list, a tuple or a dict.
 pub(super) fn item<'v>(value: &'v Value, key: &Value, at: SourceLocation) -> EvalResult<&'v Value> {
     match value {
         Value::List(items) | Value::Tuple(items) | Value::Record(items) => {
-            Ok(&items[item_index(items, key, at)?])
+            match class_variable(items, key) {
+                Some(constant) => Ok(constant),
+                None => Ok(&items[item_index(items, key, at)?]),
+            }
         }
         Value::Dict(entries) => match (find_dict_entry(entries, key), entries.missing()) {
             (Ok(index), _) => Ok(&entries[index].1),

@@ -102,13 +102,21 @@ impl<'a> Parser<'a> {
         };
         let kind = kind.ok_or_else(|| unsupported_class(at))?;
         let (index, names, values) = (self.output.classes.len(), Vec::new(), Vec::new());
-        let mut class = Class { index, name: name.to_owned(), kind, names, values, constructor: 0 };
+        let mut class = Class {
+            index,
+            name: name.to_owned(),
+            kind,
+            names,
+            values,
+            constants: Vec::new(),
+            constructor: 0,
+        };
         // A default's own variables must follow the fields, whose number is not known yet.
         for _ in 0..MAX_FIELDS {
             self.declare_local("", at, true)?;
         }
         let fields =
-            if is_statement { self.class_body(class.is_enum())? } else { self.listed_fields()? };
+            if is_statement { self.class_body(&mut class)? } else { self.listed_fields()? };
         let mut defaults;
         (class.names, defaults) = fields.into_iter().unzip::<_, _, _, Vec<_>>();
         self.check_class(&class, at)?;
@@ -131,10 +139,10 @@ impl<'a> Parser<'a> {
 
     fn check_class(
         &self,
-        Class { name, names, .. }: &Class,
+        Class { name, names, constants, .. }: &Class,
         at: SourceLocation,
     ) -> ParseResult<()> {
-        if names.len() > MAX_FIELDS
+        if names.len() + constants.len() > MAX_FIELDS
             || names.iter().chain([name]).any(|it| it.chars().count() > MAX_NAME_CHARS)
         {
             return Err(diagnostic!(
@@ -180,7 +188,9 @@ impl<'a> Parser<'a> {
         }
     }
 
-    fn class_body(&mut self, is_enum: bool) -> ParseResult<Vec<Field>> {
+    /// Returns the fields or members, and adds the constants to the class.
+    fn class_body(&mut self, class: &mut Class) -> ParseResult<Vec<Field>> {
+        let is_enum = class.is_enum();
         self.colon("class")?;
         let is_block = self.peek(1) == Token::Indent;
         self.next += if is_block { 2 } else { 0 };
@@ -197,9 +207,13 @@ impl<'a> Parser<'a> {
                 }
                 (Token::Word(name), Token::Symbol(":")) if !is_enum => {
                     self.next += 2;
-                    self.skip_type();
+                    let is_class_variable = self.field_type()?;
                     let default = if self.take("=") { Some(self.field_default()?) } else { None };
-                    all.push((name.to_owned(), default));
+                    if !is_class_variable {
+                        all.push((name.to_owned(), default));
+                    } else if let Some(value) = default {
+                        class.constants.push((name.to_owned(), class_constant(&value)?));
+                    }
                 }
                 _ => {
                     let example = if is_enum { "LEADER = 1" } else { "term: int = 0" };
@@ -218,6 +232,37 @@ impl<'a> Parser<'a> {
             }
         }
         Ok(all)
+    }
+
+    /// Parses the type hint of a field. Returns true for a `ClassVar`, which declares no field.
+    fn field_type(&mut self) -> ParseResult<bool> {
+        let at = self.at();
+        let skipped = if self.peek(1) == Token::Symbol(".") { 2 } else { 0 };
+        let name = match self.peek(skipped) {
+            Token::Word(name) => name,
+            Token::String(quoted) => {
+                let qualified = quoted.text.split('[').next().unwrap_or_default();
+                qualified.rsplit('.').next().unwrap_or_default().trim()
+            }
+            _ => "",
+        };
+        self.skip_type();
+
+        // The imports are parsed after the classes.
+        let renamed = self.tokens.array_windows().find_map(|words| match *words {
+            [(Token::Word(old), _), (Token::Word("as"), _), (Token::Word(new), _)] => {
+                (new == name).then_some(old)
+            }
+            _ => None,
+        });
+        match renamed.unwrap_or(name) {
+            name @ ("InitVar" | "KW_ONLY") => Err(diagnostic!(
+                at,
+                "`{name}` is not supported. Write only ordinary fields, such as `term: int = 0`.",
+                "不支持 `{name}`。请只写普通字段，例如 `term: int = 0`。"
+            )),
+            name => Ok(name == "ClassVar"),
+        }
     }
 
     fn field_default(&mut self) -> ParseResult<Expression> {
@@ -284,7 +329,8 @@ impl<'a> Parser<'a> {
             return Ok(Expression::callable(at, Callable::Class(class)));
         }
         let (name, member) = (&class.name, self.name("a name", "名字")?);
-        match class.position(member).and_then(|index| class.member(index)) {
+        let value = class.position(member).and_then(|index| class.member(index));
+        match value.or_else(|| class.constant(member).cloned()) {
             Some(value) => Ok(Expression::constant(at, value)),
             None => Err(diagnostic!(
                 at,
@@ -327,6 +373,18 @@ fn member_values(
         });
     }
     Ok(all)
+}
+
+/// Returns the value of a `ClassVar`.
+fn class_constant(value: &Expression) -> ParseResult<Value> {
+    match &value.kind {
+        ExpressionKind::Constant(value) => Ok(value.clone()),
+        _ => Err(diagnostic!(
+            value.at,
+            "A `ClassVar` holds a constant, such as a number or a string. Keep any other value in a top-level variable.",
+            "`ClassVar` 只能是常量，例如整数或字符串。其他值请放在顶层变量里。"
+        )),
+    }
 }
 
 fn constant(it: &Expression) -> Option<Value> {
