@@ -185,7 +185,8 @@ impl Parser<'_> {
             return Ok(());
         }
         let name = &self.output.variables[index].name;
-        if self.uses_global && !self.scope.globals.contains(&&**name) {
+        let is_meant_as_local = self.uses_global || self.scope.later.contains_key(&**name);
+        if is_meant_as_local && !self.scope.globals.contains(&&**name) {
             self.output.warnings.push(diagnostic!(
                 at,
                 "This changes the top-level `{name}`, although in Python it would be a local variable. Add `global {name}`, or choose another name.",

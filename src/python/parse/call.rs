@@ -57,8 +57,12 @@ impl<'a> Parser<'a> {
 
     /// Parses `name(...)`, after the `(`.
     pub(super) fn call(&mut self, name: &str, at: SourceLocation) -> ParseResult<Expression> {
-        let is_nested = self.find_local(name).is_some_and(|local| local.is_function);
-        if !is_nested && let Some(&index) = self.functions.get(name) {
+        self.declare_early(name, at);
+        let local = self.find_local(name).filter(|_| !self.scope.globals.contains(&name));
+        let is_nested = local.is_some_and(|local| local.is_function);
+        if local.is_none()
+            && let Some(&index) = self.functions.get(name)
+        {
             if self.output.functions[index].is_async {
                 return Err(diagnostic!(
                     at,

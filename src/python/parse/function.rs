@@ -77,6 +77,7 @@ impl<'a> Parser<'a> {
         self.next += 1;
         let head = self.head("def", Self::signature);
         let summary = self.docstring_summary();
+        self.scope.later = self.find_bindings();
         let body = self.block("def", head.is_some());
         let head = Function { at, summary, ..head? };
         self.reject_misspelt();

@@ -4,6 +4,7 @@
 mod assignment;
 mod asyncio;
 mod awaits;
+mod bindings;
 mod call;
 mod class;
 mod collection;

@@ -1,5 +1,6 @@
 //! Resolves names to local variables, process variables and functions.
 
+use super::bindings::LaterBinding;
 use super::hints::{RESERVED_WORDS, find_advice, similar_name};
 use super::{ParseResult, Parser, ReferenceKind, ReferenceSource};
 use crate::ast::{Expression, ExpressionKind, Function};
@@ -7,6 +8,7 @@ use crate::diagnostic::{Diagnostic, SourceLocation, Suggestion, diagnostic};
 use crate::lexer::Token;
 use crate::library::Builtin;
 use crate::value::{Callable, Value};
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// The maximum number of local variables of a function.
@@ -27,6 +29,8 @@ pub(super) struct Local<'a> {
 #[derive(Default)]
 pub(super) struct Scope<'a> {
     pub locals: Vec<Local<'a>>,
+    /// The names that a `for` or a `def` further down makes local.
+    pub later: BTreeMap<&'a str, LaterBinding>,
     /// The names in `global` and `nonlocal` statements.
     pub globals: Vec<&'a str>,
     pub nonlocals: Vec<&'a str>,
@@ -106,6 +110,9 @@ impl<'a> Parser<'a> {
         at: SourceLocation,
         is_inner: bool,
     ) -> ParseResult<Expression> {
+        if !is_inner {
+            self.scope.later.remove(name);
+        }
         let is_known = self.scope.find(name).is_some()
             || self.scope.globals.contains(&name)
             || self.scope.nonlocals.contains(&name);
@@ -115,6 +122,27 @@ impl<'a> Parser<'a> {
         let variable = self.bind(name, at)?;
         self.check_target(&variable)?;
         Ok(variable)
+    }
+
+    /// Declares the variable of a later `for` or `def`, if the code at `at` can see its value. That
+    /// code is in a nested function, or in a loop around the statement.
+    pub(super) fn declare_early(&mut self, name: &str, at: SourceLocation) {
+        let innermost_first =
+            std::iter::once(&mut self.scope).chain(self.outer_scopes.iter_mut().rev());
+        for (levels, scope) in innermost_first.enumerate() {
+            if scope.find(name).is_some() || scope.globals.contains(&name) {
+                return;
+            }
+            let Some((&name, &binding)) = scope.later.get_key_value(name) else { continue };
+
+            let is_repeated =
+                scope.loop_depth > 0 && binding.loop_start.is_some_and(|start| start < at);
+            if (levels > 0 || is_repeated) && scope.locals.len() < MAX_LOCALS {
+                let is_function = binding.is_function;
+                scope.locals.push(Local { name, at, is_read: true, is_function, is_visible: true });
+            }
+            return;
+        }
     }
 
     /// Resolves a name that is assigned to. An unknown name declares a local variable.
@@ -155,6 +183,7 @@ impl<'a> Parser<'a> {
         name: &str,
         at: SourceLocation,
     ) -> ParseResult<Option<Expression>> {
+        self.declare_early(name, at);
         let kind = if let Some(index) = self.scope.find(name) {
             self.scope.locals[index].is_read = true;
             ExpressionKind::Local(index as u16)

@@ -315,6 +315,11 @@ impl<'a> Parser<'a> {
         loop {
             let at = self.at();
             let name = self.name("the name of a variable", "变量名")?;
+            self.scope.later.remove(name);
+            if word == "nonlocal" {
+                self.declare_early(name, at);
+            }
+
             if word == "nonlocal" && self.find_local(name).is_some() {
                 self.scope.nonlocals.push(name);
             } else if self.variables.contains_key(name) {
