@@ -17,6 +17,10 @@ static LOCK: LazyLock<Arc<Class>> =
 static PROCESS: LazyLock<Arc<Class>> =
     LazyLock::new(|| built_in(u32::MAX - 1, "Process", Vec::new()));
 
+/// The class of an iterator over a deque.
+pub(crate) static DEQUE_ITERATOR: LazyLock<Arc<Class>> =
+    LazyLock::new(|| built_in(u32::MAX - 2, "Iterator", vec!["deque".to_owned()]));
+
 /// Returns a dataclass that belongs to no program, and so has no constructor.
 fn built_in(index: u32, name: &str, names: Vec<String>) -> Arc<Class> {
     let (index, name) = (index as usize, name.to_owned());

@@ -137,7 +137,11 @@ impl Interpreter<'_> {
                     [] => self.collect(kind, Vec::new(), at)?,
                     _ => self.convert(kind, first, at)?,
                 };
-                if builtin == Builtin::FrozenSet { value.with_identity(None) } else { value }
+                match builtin {
+                    Builtin::FrozenSet => value.with_identity(None),
+                    Builtin::Deque => value.into_deque(),
+                    _ => value,
+                }
             }
             Builtin::Dict => self.update_dict(empty_dict(), arguments, at)?,
             Builtin::Counter => {

@@ -6,6 +6,7 @@
 //! | iterator | items |
 //! |---|---|
 //! | a list | its items |
+//! | a record with a deque | its items |
 //! | `(set, a set, its first size)` | its items |
 //! | `(dict.keys, a dict, its first keys)`; likewise `values` and `items` | its keys, values or pairs |
 //! | `(enumerate, an iterator, the start)` | its items with their numbers |
@@ -101,6 +102,7 @@ impl Interpreter<'_> {
     /// Returns the iterator of a collection or a string.
     fn iterator_of(&mut self, value: &Value, at: SourceLocation) -> Value {
         match value.plain() {
+            Value::List(items) if items.is_deque() => value.deque_iterator(),
             Value::List(_) => value.clone(),
             Value::Dict(_) => view_of(value, Method::Keys),
             Value::Set(items) if self.is_repetition() && items.len() > 1 => {
@@ -239,6 +241,7 @@ impl Interpreter<'_> {
     ) -> EvalResult<Option<Value>> {
         let parts = match self.latest(iterator) {
             Value::List(items) => return Ok(items.get(position).cloned()),
+            Value::Record(fields) => return self.item_of_deque(&fields[0], position, at),
             Value::Tuple(parts) => Arc::clone(parts),
             _ => return Ok(None),
         };
@@ -281,6 +284,25 @@ impl Interpreter<'_> {
                 self.item_at(items, position, at)
             }
             _ => Ok(None),
+        }
+    }
+
+    /// Returns an item of the deque that an iterator holds.
+    fn item_of_deque(
+        &self,
+        held: &Value,
+        position: usize,
+        at: SourceLocation,
+    ) -> EvalResult<Option<Value>> {
+        match self.latest(held) {
+            latest @ Value::List(items) if held.lets_loop_continue(latest) => {
+                Ok(items.get(position).cloned())
+            }
+            _ => fail!(
+                at,
+                "This deque has changed during the loop over it, which is an error in Python too. Loop over a copy: `for x in list(...)`.",
+                "遍历期间，这个双端队列被修改了，这在 Python 中也是错误。请遍历它的副本：`for x in list(...)`。"
+            ),
         }
     }
 

@@ -115,7 +115,7 @@ impl Interpreter<'_> {
         new: Value,
         at: SourceLocation,
     ) -> EvalResult<()> {
-        self.change(new.with_identity(object.identity()), at, |_| Ok(()))
+        self.change(new.into_version_of(object), at, |_| Ok(()))
     }
 
     /// Replaces an object by its next version. Returns a variable that contains it, although a property

@@ -144,6 +144,10 @@ impl Interpreter<'_> {
         };
         self.check_size(value.size(), at)?;
 
+        if left.is_deque() || right.is_deque() {
+            return Ok(value.into_deque());
+        }
+
         // An operation on sets has the type of its left operand.
         let is_frozen_set = matches!(left, Value::Set(_)) && left.identity().is_none();
         Ok(if is_frozen_set { value.with_identity(None) } else { value })

@@ -69,6 +69,7 @@ impl<T> Items<T> {
     fn has_same_form(&self, other: &Self) -> bool {
         self.len() == other.len()
             && self.identity.is_some() == other.identity.is_some()
+            && self.is_deque() == other.is_deque()
             && (&self.missing, &self.class) == (&other.missing, &other.class)
     }
 }

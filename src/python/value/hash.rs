@@ -2,7 +2,7 @@
 //!
 //! A search identifies states and messages by their hashes, so `Hash` covers all that `Eq` compares.
 //! The digest of a run is stored in links, and cannot change. It leaves out the order of a dict, and
-//! whether a collection is frozen.
+//! whether a collection is frozen or a deque.
 
 use super::{Items, Missing, Value};
 use std::hash::{Hash, Hasher};
@@ -53,12 +53,16 @@ impl Value {
         if is_frozen && purpose == Purpose::Search {
             hasher.write_u8(FROZEN);
         }
+        if items.is_deque() && purpose == Purpose::Search {
+            hasher.write_u8(DEQUE);
+        }
     }
 }
 
 /// Marks that no other part of a hash starts with.
 const FROZEN: u8 = 0xf0;
 const ORDERED: u8 = 0xf1;
+const DEQUE: u8 = 0xf2;
 
 fn write_dict(entries: &Items<(Value, Value)>, hasher: &mut impl Hasher, purpose: Purpose) {
     (7_isize, entries.len()).hash(hasher);

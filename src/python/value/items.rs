@@ -20,6 +20,8 @@ pub struct Items<T> {
     pub(super) missing: Option<Box<Missing>>,
     /// Set only in a record and in a process.
     pub(super) class: Option<Arc<Class>>,
+    /// The number of times that a deque has grown or shrunk. `None` in other collections.
+    pub(super) resizes: Option<u32>,
 }
 
 /// Compares all that a program can see of one collection. The number of an identity is arbitrary, so
@@ -28,6 +30,7 @@ impl<T: PartialEq> PartialEq for Items<T> {
     fn eq(&self, other: &Self) -> bool {
         self.all == other.all
             && self.identity.is_some() == other.identity.is_some()
+            && self.is_deque() == other.is_deque()
             && (&self.order, &self.missing, &self.class)
                 == (&other.order, &other.missing, &other.class)
     }
@@ -150,7 +153,15 @@ impl<T: Measure> Items<T> {
     /// Creates the items of an immutable collection.
     pub fn new(all: Vec<T>) -> Self {
         let size = Size::default();
-        let mut items = Self { all, size, identity: None, order: None, missing: None, class: None };
+        let mut items = Self {
+            all,
+            size,
+            identity: None,
+            order: None,
+            missing: None,
+            class: None,
+            resizes: None,
+        };
         items.measure();
         items
     }
@@ -176,7 +187,11 @@ impl<T: Measure> Items<T> {
 
     /// Mutates the items and recomputes the size. The keys of a dict must stay as they are.
     pub fn modify_items<R>(&mut self, change: impl FnOnce(&mut Vec<T>) -> R) -> R {
+        let length = self.all.len();
         let result = change(&mut self.all);
+        if self.all.len() != length {
+            self.end_loops();
+        }
         self.measure();
         result
     }

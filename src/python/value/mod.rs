@@ -8,11 +8,13 @@
 //! |---|---|
 //! | `items` | the items of a collection, and their size |
 //! | `dict` | the entries of a dict, and their order of insertion |
+//! | `deque` | the lists that must keep their size during a loop |
 //! | `arbitrary` | the dicts whose order comes from a set |
 //! | `object` | identities, copies, and the objects that variables share |
 //! | `hash` | the hashes for searches and for the digests of runs |
 
 mod arbitrary;
+mod deque;
 mod dict;
 mod hash;
 mod items;

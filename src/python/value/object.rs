@@ -82,8 +82,9 @@ impl Value {
                 new_parts.extend(replace(part)?.map(|new| (index, new)));
             }
         }
-        if new_parts.is_empty() {
-            return Ok(None);
+        let Some((_, first)) = new_parts.first_mut() else { return Ok(None) };
+        if self.is_iterator_ended_by(first) {
+            *first = Self::None;
         }
 
         let mut value = self.clone();

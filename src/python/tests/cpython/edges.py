@@ -80,6 +80,9 @@ x = deque(«¦[1, 2]») ; x.appendleft(0) ; (x.popleft(), x.«popleft()¦pop()»
 x = «[]¦[3, 1, 2]» ; heapify(x) ; heappush(x, 2) ; (heappop(x), heappop(x), len(x))
 x = list(«'ab'¦'cba'¦'dcabe'¦'gfedcba'¦'badcbadc'») ; «heapify(x)¦heappush(x, 'b')¦heappop(x)» ; «pass¦heappush(x, 'a')¦heappop(x)» ; x
 x = [] ; [heappush(x, [key]) for key in «'aaaaa'¦'babab'»] ; y = list(x) ; [[it is top for it in y] for top in [heappop(x) for _ in y]]
+x = deque(«[1]¦[1, 2]») ; [«x.append(0)¦x.pop()¦x.append(x.popleft())¦x.remove(1)¦x.insert(0, 0)¦x.clear()¦x.reverse()¦x.extend([])¦x.extend([0])¦x.count(1)» for n, it in enumerate(«x¦reversed(x)¦list(x)») if n == 0]
+x = «deque([1])¦deque([1]).copy()¦deepcopy(deque([1]))¦deque() + deque([1])¦deque([1]) * 1¦list(deque([1]))» ; «pass¦x += []» ; [x.pop() for it in x]
+x = deque([1, 2]) ; «any¦all»(x.pop() for it in x)
 x = {1, 2} ; x.«add(1)¦discard(3)¦remove(3)¦remove(1)¦clear()¦update()¦update([3], {4: 5})» ; sorted(x)
 x = {1, 2} ; x.«difference_update¦intersection_update¦symmetric_difference_update»(«x¦[2, 2, 3]¦()») ; sorted(x)
 x = «set()¦{1}» ; (x.pop(), x)
@@ -135,7 +138,7 @@ def answer(case):
     try:
         exec("\n".join(statements), names)
         result = eval(expression, names)
-    except (ArithmeticError, LookupError, StopIteration, TypeError, ValueError):
+    except (ArithmeticError, LookupError, RuntimeError, StopIteration, TypeError, ValueError):
         return "error"
     # The `repr` of this language does not escape quotes.
     return f"'{result}'" if isinstance(result, str) else repr(result)
