@@ -279,6 +279,11 @@ impl Operator {
         ("%", Self::Remainder, 10),
     ];
 
+    /// True for the operators that make a set of two others.
+    pub fn combines_sets(self) -> bool {
+        matches!(self, Self::Minus | Self::Union | Self::Intersection | Self::Xor)
+    }
+
     pub fn is_comparison(self) -> bool {
         use Operator::{Equal, Greater, GreaterOrEqual, In, Less, LessOrEqual, NotEqual, NotIn};
         matches!(

@@ -53,8 +53,10 @@ impl Finder<'_> {
                     matches!(&targets[..], [it] if matches!(it.kind, Kind::Collection(_)));
                 (Some(value), if is_unpacked { Use::Drained } else { Use::Kept })
             }
-            StatementKind::Update(target, _, value) => {
-                self.check_extension(target, value);
+            StatementKind::Update(target, operator, value) => {
+                if matches!(operator, Operator::Plus | Operator::Union) {
+                    self.check_extension(target, value);
+                }
                 (Some(value), Use::Drained)
             }
             _ => (None, Use::Kept),
@@ -155,6 +157,7 @@ fn use_of_part(whole: &Expression, index: usize, use_of_whole: Use, later: Acces
         Kind::Send(_) if index == 0 => Use::Interleaved(later),
         Kind::Operation(Operator::In | Operator::NotIn) if index == 1 => Use::Interleaved(later),
         Kind::Operation(operator) if is_view && works_on_views(operator, whole) => Use::Drained,
+        Kind::Comparisons(_) if is_view && works_on_views(Operator::Equal, whole) => Use::Drained,
         _ => Use::Kept,
     }
 }
@@ -167,10 +170,8 @@ fn takes_collection(method: Method) -> bool {
 
 /// True if an operator treats its operands as Python does, although views are lists here.
 fn works_on_views(operator: Operator, operation: &Expression) -> bool {
-    use Operator::{Intersection, Minus, Union, Xor};
     let has_values =
         operation.parts.iter().any(|it| matches!(it.kind, Kind::Method(Method::Values)));
-    let is_on_sets =
-        operator.is_comparison() || matches!(operator, Minus | Union | Intersection | Xor);
+    let is_on_sets = operator.is_comparison() || operator.combines_sets();
     is_on_sets && !has_values
 }

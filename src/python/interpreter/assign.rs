@@ -1,5 +1,6 @@
 //! Assignments, `del`, and access to the items of collections.
 
+use super::expression::is_dict_view;
 use super::operation::{number, slice_indexes};
 use super::record::{enum_item, field_index};
 use super::recorder::Slot;
@@ -93,7 +94,7 @@ impl Interpreter<'_> {
     ) -> EvalResult<()> {
         let Some(slot) = self.slot(to) else { return self.update_item(to, operator, by) };
         let old = self.value_in(slot).cloned().ok_or_else(|| unassigned_error(to.at))?;
-        let new = self.updated(old, operator, by, to.at)?;
+        let new = self.updated(old, to, operator, by)?;
 
         if self.value_in(slot).is_some_and(|current| is_same_object(current, &new)) {
             return Ok(());
@@ -112,7 +113,7 @@ impl Interpreter<'_> {
         let (mut collection, key) = self.collection_and_key(to)?;
         let mark = self.mark();
         let old = self.item(&collection, &key, at)?;
-        let new = self.updated(old, operator, by, at)?;
+        let new = self.updated(old, to, operator, by)?;
         self.refresh(&mut collection, mark, at)?;
 
         // Python assigns the item even so, which is an error in a tuple.
@@ -127,11 +128,19 @@ impl Interpreter<'_> {
     fn updated(
         &mut self,
         mut old: Value,
+        to: &Expression,
         operator: Operator,
         by: &Expression,
-        at: SourceLocation,
     ) -> EvalResult<Value> {
+        let at = to.at;
         let mut operand = self.evaluate_after(&mut old, by)?;
+
+        // In Python, the view computes `waiting -= acks.keys()`. That gives a new set, so other names
+        // keep the old one.
+        let updates_dict = matches!((&old, operator), (Value::Dict(_), Operator::Union));
+        if is_dict_view(by) && operator.combines_sets() && !updates_dict {
+            return self.operate_on_views(operator, [(to, &old), (by, &operand)], at);
+        }
         // The operators that change an object accept more kinds of operands than the plain ones.
         match (&old, operator, &operand) {
             (Value::List(_), Operator::Plus, Value::List(_)) => {}

@@ -5,6 +5,7 @@ use super::set_order::is_pure;
 use super::{EvalResult, Interpreter, unassigned_error};
 use crate::ast::{Collection, Expression, ExpressionKind, Operator};
 use crate::calls::Routine;
+use crate::diagnostic::SourceLocation;
 use crate::differences::runtime::check_identity;
 use crate::library::{Builtin, Method};
 use crate::process::{EVERYONE, OTHERS};
@@ -186,7 +187,7 @@ impl<'a> Interpreter<'a> {
         }
 
         let mut left = self.evaluate(a)?;
-        let mut right = self.evaluate_after(&mut left, b)?;
+        let right = self.evaluate_after(&mut left, b)?;
         if b.follows_is {
             return Ok(test_identity(operator, &left, &right));
         }
@@ -194,14 +195,29 @@ impl<'a> Interpreter<'a> {
             return self.calculate(operator, left, right, it.at);
         }
 
-        if is_dict_view(a) || is_dict_view(b) {
-            for (part, operand) in [(a, &mut left), (b, &mut right)] {
-                if acts_as_set(operator, part) {
-                    *operand = self.convert(Collection::Set, operand, it.at)?;
-                }
-            }
+        self.operate_on_views(operator, [(a, &left), (b, &right)], it.at)
+    }
+
+    /// Applies an operator to two values, each after its expression. Either may be the `.keys()` or
+    /// the `.items()` of a dict, which count as sets.
+    #[inline]
+    pub(super) fn operate_on_views(
+        &mut self,
+        operator: Operator,
+        operands: [(&Expression, &Value); 2],
+        at: SourceLocation,
+    ) -> EvalResult<Value> {
+        let [(a, left), (b, right)] = operands;
+        if !is_dict_view(a) && !is_dict_view(b) {
+            return self.operate(operator, left, right, at);
         }
-        self.operate(operator, &left, &right, it.at)
+
+        let mut convert = |part, value: &Value| match acts_as_set(operator, part) {
+            true => self.convert(Collection::Set, value, at),
+            false => Ok(value.clone()),
+        };
+        let (left, right) = (convert(a, left)?, convert(b, right)?);
+        self.operate(operator, &left, &right, at)
     }
 
     /// Evaluates `and` or `or`, which ends at an operand whose truth value is `decisive`.
@@ -219,12 +235,12 @@ impl<'a> Interpreter<'a> {
     #[inline(never)]
     fn compare(&mut self, operators: &[Operator], parts: &[Expression]) -> EvalResult<Value> {
         let mut left = self.evaluate(&parts[0])?;
-        for (operator, part) in operators.iter().zip(&parts[1..]) {
+        for (operator, [previous, part]) in operators.iter().zip(parts.array_windows()) {
             let right = self.evaluate_after(&mut left, part)?;
             let result = if part.follows_is {
                 test_identity(*operator, &left, &right)
             } else {
-                self.operate(*operator, &left, &right, part.at)?
+                self.operate_on_views(*operator, [(previous, &left), (part, &right)], part.at)?
             };
             if !result.is_true() {
                 return Ok(Value::Bool(false));
@@ -321,14 +337,14 @@ impl<'a> Interpreter<'a> {
     }
 }
 
-fn is_dict_view(it: &Expression) -> bool {
+pub(super) fn is_dict_view(it: &Expression) -> bool {
     matches!(it.kind, ExpressionKind::Method(Method::Keys | Method::Items))
 }
 
 /// True if an operand of an operation with `.keys()` or `.items()` counts as a set.
 fn acts_as_set(operator: Operator, operand: &Expression) -> bool {
     match operator {
-        Operator::Minus | Operator::Union | Operator::Intersection | Operator::Xor => true,
+        _ if operator.combines_sets() => true,
         Operator::In | Operator::NotIn => false,
         _ => operator.is_comparison() && is_dict_view(operand),
     }

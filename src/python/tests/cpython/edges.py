@@ -92,6 +92,11 @@ sorted({1, 2}.«symmetric_difference([2, 3, 3])¦copy()»)
 «set()¦{1}».«issubset¦issuperset¦isdisjoint»(«[]¦[1, 1]¦{1: 0, 2: 0}»)
 {1: 2}.«keys¦items»().isdisjoint(«[1]¦[(1, 2)]¦()»)
 sorted({1: 2, 3: 4}.keys() «&¦|¦-¦^» «[1, 5]¦{5: 0}.keys()»)
+x = «{1, 5}¦frozenset([1, 5])¦[1, 5]¦{1: 0, 5: 0}» ; y = x ; x «&=¦-=¦^=» {1: 2, 3: 4}.keys() ; (sorted(x), sorted(y))
+x = [{(1, 2), (5, 6)}] ; y = x[0] ; x[0] «&=¦|=¦-=¦^=» {1: 2, 3: 4}.items() ; (sorted(x[0]), sorted(y))
+x = «{1, 5}¦{5: 0}» ; y = x ; x |= {1: 2, 3: 4}.«keys¦values»() ; (sorted(x), sorted(y))
+x = {5: 0} ; y = x ; x |= {1: 2}.items() ; y
+{1} «<¦<=¦==¦>» {1: 2, 3: 4}.keys() «<¦<=¦==¦!=» {1, 3}
 x = «{}¦{2: 0, 1: 5}» ; (x.«get(1)¦get(3, 4)¦pop(1)¦pop(3, None)¦popitem()¦setdefault(3)¦setdefault(1, 9)¦clear()¦copy()», x)
 x = {2: 0} ; x.update(«¦[]¦['ab']¦[(2, 1)], a=3¦x¦None») ; x
 x = {2: 0} ; x |= «{1: 1, 2: 2}¦[(1, 1)]¦()» ; x
