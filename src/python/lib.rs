@@ -45,6 +45,7 @@
 //! | `lexer`, `parse`, `ast` | from source text to a syntax tree with resolved names, or to diagnostics |
 //! | `references`, `check`, `program` | whole-program checks, and the compiled program |
 //! | `variables`, `mentions`, `order` | what each variable holds, how it is used, and whether the order of its dict matters |
+//! | `loops` | the loops whose iterations are independent |
 //! | `calls` | the rewriting of `async def` and `await` into plain functions, and the scheduler of tasks |
 //! | `declarations`, `faults` | `NAME: assume = ...`, and faulty processes in properties |
 //! | `warnings`, `differences` | valid code that is probably unintended, or means something else in Python |
@@ -79,6 +80,7 @@ mod interpreter;
 mod labels;
 mod lexer;
 mod library;
+mod loops;
 mod mentions;
 mod observations;
 mod order;

@@ -12,6 +12,7 @@ use crate::faults::{Scope, find_scopes};
 use crate::labels::{Labels, read_labels};
 use crate::lexer::MAX_DIAGNOSTICS;
 use crate::library::Builtin;
+use crate::loops::find_independent_loops;
 use crate::mentions;
 use crate::order::find_order_uses;
 use crate::parse::{
@@ -152,6 +153,8 @@ pub struct Program {
     pub(crate) quorum_conditions: Vec<QuorumCondition>,
     /// The indexes of the variables in stable storage.
     pub(crate) disk: Vec<usize>,
+    /// The result of [`find_independent_loops`].
+    pub(crate) independent_loops: BTreeSet<SourceLocation>,
 }
 
 impl Program {
@@ -221,6 +224,7 @@ pub fn compile(source: &str) -> Result<Arc<Program>, Vec<Diagnostic>> {
     let variables = Variables::new(&program);
     let differences = find_differences(&variables);
     let order_uses = find_order_uses(&variables, &mentions::find(&variables));
+    program.independent_loops = find_independent_loops(&variables);
     for (variable, order_use) in program.variables.iter_mut().zip(order_uses) {
         variable.order_use = order_use;
     }

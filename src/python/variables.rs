@@ -151,7 +151,7 @@ impl<'a> Variables<'a> {
 }
 
 /// Returns the variables to which an assignment to `target` gives a new value.
-fn bound_variables(target: &Expression) -> Vec<&Expression> {
+pub fn bound_variables(target: &Expression) -> Vec<&Expression> {
     match target.kind {
         ExpressionKind::Collection(_) | ExpressionKind::Starred => {
             target.parts.iter().flat_map(bound_variables).collect()

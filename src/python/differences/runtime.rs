@@ -45,7 +45,7 @@ pub enum Difference {
     LargeArgument,
     /// An object contains itself, a closure outlives its step, or a constant is changed.
     UnsupportedObject,
-    /// A set is too large to try its orders.
+    /// A set is too large to try its orders, or a step uses too many sets.
     TooManyOrders,
     /// A lock became a key or an item of a set, which is a copy.
     LockAsKey,
@@ -211,8 +211,8 @@ impl Difference {
             ),
             Self::TooManyOrders => diagnostic!(
                 at,
-                "This set is too large to check that its order, which is arbitrary in Python, does not matter. Iterate over `sorted(...)`.",
-                "在 Python 中集合的顺序是任意的，而这个集合太大，无法确认顺序不影响结果。请遍历 `sorted(...)`。"
+                "The order of a set is arbitrary in Python, and there are too many orders here to check that it does not matter. Iterate over `sorted(...)`.",
+                "在 Python 中集合的顺序是任意的，而这里可能的顺序太多，无法确认顺序不影响结果。请遍历 `sorted(...)`。"
             ),
         }
     }

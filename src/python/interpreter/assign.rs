@@ -76,6 +76,7 @@ impl Interpreter<'_> {
             Slot::Local(index) => {
                 self.check_size(value.size(), at)?;
                 self.locals[index] = Some(value);
+                self.set_order.assignments += u32::from(index < self.base);
             }
             Slot::Global(_) => self.store(slot, value, at)?,
         }
@@ -292,6 +293,10 @@ impl Interpreter<'_> {
     /// Adds a missing key to a `defaultdict`, and returns its value.
     #[cold]
     fn add_default(&mut self, dict: &Value, key: &Value, at: SourceLocation) -> EvalResult<Value> {
+        if self.set_order.is_probing {
+            return Err(missing_key_error(key, at));
+        }
+
         let default = item(dict, key, at)?.deep_copy();
         let mut dict = dict.clone();
         put(&mut dict, key, default.clone(), at)?;

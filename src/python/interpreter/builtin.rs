@@ -1,6 +1,7 @@
 //! The built-in functions on single values, and the dispatch of all others.
 
 use super::call::Arguments;
+use super::comprehension::lists_items;
 use super::operation::{calculate, number, overflow};
 use super::text::character;
 use super::{EvalResult, Interpreter};
@@ -26,24 +27,53 @@ impl Interpreter<'_> {
         {
             return self.search(builtin, call);
         }
-        let arguments = match (builtin, &call.parts[..]) {
-            (Builtin::Sum, [terms]) if is_list_comprehension(terms) => {
-                let compute = |this: &mut Self| this.comprehension(Collection::List, terms, false);
-                vec![self.evaluate_with(terms, compute)?].into()
+        if matches!(builtin, Builtin::Log | Builtin::Ignore | Builtin::Print) {
+            return self.annotate(|this| {
+                let arguments = this.arguments(&call.parts)?;
+                this.builtin(builtin, &arguments, call.at)
+            });
+        }
+
+        let arguments = match &call.parts[..] {
+            [items, options @ ..] if lists_items(items) && ignores_order(builtin, options) => {
+                self.unordered_arguments(builtin, items, options)?
             }
-            _ => self.arguments(&call.parts)?,
+            all => self.arguments(all)?,
         };
         self.builtin(builtin, &arguments, call.at)
+    }
+
+    /// Evaluates the arguments of a function that ignores the order of its `items`.
+    fn unordered_arguments(
+        &mut self,
+        builtin: Builtin,
+        items: &Expression,
+        options: &[Expression],
+    ) -> EvalResult<Arguments> {
+        let mut list = self.evaluate_unordered(items)?;
+        // Among equal objects, the order decides which one these functions take.
+        if matches!(builtin, Builtin::Min | Builtin::Max | Builtin::Sorted)
+            && list.size().has_objects
+        {
+            self.set_order.orders.note_all(items.at.line);
+        }
+
+        let mark = self.mark();
+        let mut arguments = self.arguments(options)?;
+        self.refresh(&mut list, mark, items.at)?;
+        arguments.positional.push(list);
+        Ok(arguments)
     }
 
     /// Evaluates `any`, `all` or `next` of a generator, up to the first item that decides it.
     fn search(&mut self, builtin: Builtin, call: &Expression) -> EvalResult<Value> {
         let generator = &call.parts[0].parts;
         let mut found = Vec::new();
-        self.generate(&generator[0], &generator[1..], false, &mut |_, item| {
+        let is_ordered = builtin == Builtin::Next;
+        self.generate(&generator[0], &generator[1..], is_ordered, &mut |item| {
             let decides = builtin == Builtin::Next || item.is_true() == (builtin == Builtin::Any);
             found.extend(decides.then_some(item));
-            Ok(!decides)
+            !decides
         })?;
         if builtin != Builtin::Next {
             return Ok(Value::Bool(found.is_empty() == (builtin == Builtin::All)));
@@ -275,8 +305,11 @@ impl Interpreter<'_> {
     }
 }
 
-fn is_list_comprehension(it: &Expression) -> bool {
-    matches!(it.kind, ExpressionKind::Generator | ExpressionKind::Comprehension(Collection::List))
+/// True if a function with these further arguments ignores the order of the items of its first.
+fn ignores_order(builtin: Builtin, options: &[Expression]) -> bool {
+    use Builtin::{All, Any, FrozenSet, Len, Max, Min, Set, Sorted, Sum};
+    matches!(builtin, Sum | Len | Set | FrozenSet | Any | All | Sorted | Min | Max)
+        && options.iter().all(|it| matches!(it.keyword(), Some("reverse" | "default")))
 }
 
 /// Reads an integer as `int` does. With base 0, its prefix selects the base.

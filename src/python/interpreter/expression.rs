@@ -1,7 +1,7 @@
 //! Evaluates expressions.
 
 use super::assign::{item, lacks_default_key};
-use super::set_order::is_pure;
+use super::iterator::Loop;
 use super::{EvalResult, Interpreter, unassigned_error};
 use crate::ast::{Collection, Expression, ExpressionKind, Operator};
 use crate::calls::Routine;
@@ -12,11 +12,7 @@ use crate::process::{EVERYONE, OTHERS};
 use crate::value::{Callable, Measure, Value};
 use std::sync::Arc;
 
-/// Receives the next item of an iteration. Returns false to stop it.
-pub(super) type Visitor<'v, 'a> =
-    &'v mut dyn FnMut(&mut Interpreter<'a>, Value) -> EvalResult<bool>;
-
-impl<'a> Interpreter<'a> {
+impl Interpreter<'_> {
     /// Returns the value of a constant or a variable, without copying it or charging for it.
     #[inline]
     fn peek<'v>(&'v self, it: &'v Expression) -> Option<&'v Value> {
@@ -140,7 +136,8 @@ impl<'a> Interpreter<'a> {
             }
             ExpressionKind::Iterator => {
                 let mark = self.mark();
-                let mut iterator = self.start_loop(&it.parts[0])?.iterator;
+                let Loop { mut iterator, traversal, .. } = self.start_loop(&it.parts[0])?;
+                self.note_order(traversal);
                 self.refresh(&mut iterator, mark, it.at).map(|()| iterator)
             }
             ExpressionKind::HasItem => Ok(Value::Bool(self.item_of_iterator(it)?.is_some())),
@@ -281,59 +278,6 @@ impl<'a> Interpreter<'a> {
     fn literal(&mut self, kind: Collection, it: &Expression) -> EvalResult<Value> {
         let items = self.arguments(&it.parts)?.positional;
         self.collect(kind, items, it.at)
-    }
-
-    /// Evaluates a comprehension. `is_ordered` is false if its use ignores the order of the elements.
-    #[inline(never)]
-    pub(super) fn comprehension(
-        &mut self,
-        kind: Collection,
-        it: &Expression,
-        is_ordered: bool,
-    ) -> EvalResult<Value> {
-        let mark = self.mark();
-        let mut all = Vec::new();
-        self.generate(&it.parts[0], &it.parts[1..], is_ordered, &mut |_, item| {
-            all.push(item);
-            Ok(true)
-        })?;
-
-        self.refresh_all(&mut all, mark, it.at)?;
-        self.collect(kind, all, it.at)
-    }
-
-    /// Passes the elements of a comprehension to `visit`. `clauses` has the variables, the items
-    /// and the condition of each `for`. Returns false if `visit` stopped the iteration.
-    pub(super) fn generate(
-        &mut self,
-        element: &Expression,
-        clauses: &[Expression],
-        is_ordered: bool,
-        visit: Visitor<'_, 'a>,
-    ) -> EvalResult<bool> {
-        let [variables, items, condition, rest @ ..] = clauses else { return Ok(true) };
-        let mut items = self.start_unordered_loop(items)?;
-        while self.advance(&mut items, variables)? {
-            let goes_on = match (self.test(condition)?, rest) {
-                (false, _) => true,
-                (true, []) => self.evaluate(element).and_then(|value| visit(self, value))?,
-                (true, _) => self.generate(element, rest, is_ordered, visit)?,
-            };
-            if !goes_on {
-                self.note_order(&items);
-                return Ok(false);
-            }
-        }
-
-        // A sum over a large set needs no repetition if no element can affect another.
-        let is_order_free = items.is_over_set
-            && !is_ordered
-            && items.start == self.mark()
-            && clauses.iter().chain([element]).all(is_pure);
-        if !is_order_free {
-            self.note_order(&items);
-        }
-        Ok(true)
     }
 }
 

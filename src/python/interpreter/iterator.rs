@@ -8,6 +8,7 @@
 //! | a list | its items |
 //! | a record with a deque | its items |
 //! | `(set, a set, its first size)` | its items |
+//! | `(set, a set, its first size, a list)` | its items, in the order of that list |
 //! | `(dict.keys, a dict, its first keys)`; likewise `values` and `items` | its keys, values or pairs |
 //! | `(enumerate, an iterator, the start)` | its items with their numbers |
 //! | `(zip, iterators...)` | tuples of their items |
@@ -21,6 +22,7 @@ use super::call::Arguments;
 use super::object::Mark;
 use super::operation::number;
 use super::recorder::Slot;
+use super::set_order::Traversal;
 use super::{EvalResult, EvalStop, Interpreter};
 use crate::ast::{Expression, ExpressionKind};
 use crate::diagnostic::{SourceLocation, diagnostic};
@@ -35,8 +37,8 @@ pub(super) struct Loop {
     /// The items at the start. They hold until an object changes.
     first_items: Arc<Items<Value>>,
     pub iterator: Value,
-    pub is_over_set: bool,
-    pub start: Mark,
+    pub traversal: Option<Traversal>,
+    start: Mark,
     /// The node of the items, if values are recorded.
     node: Option<NodeId>,
     position: usize,
@@ -44,34 +46,16 @@ pub(super) struct Loop {
 }
 
 impl Interpreter<'_> {
-    /// Evaluates the items of a loop.
-    pub(super) fn start_loop(&mut self, items: &Expression) -> EvalResult<Loop> {
-        let it = self.start_unordered_loop(items)?;
-        self.note_order(&it);
-        Ok(it)
-    }
-
-    /// Like [`Self::start_loop`]. The caller must call [`Self::note_order`] unless the order of the
-    /// items cannot matter.
+    /// Evaluates the items of a loop. The caller must call [`Self::note_order`] unless their order
+    /// cannot matter.
     #[inline(never)]
-    pub(super) fn start_unordered_loop(&mut self, items: &Expression) -> EvalResult<Loop> {
+    pub(super) fn start_loop(&mut self, items: &Expression) -> EvalResult<Loop> {
         let (start, at) = (self.mark(), items.at);
         let (value, iterator) = self.evaluate_iterable(items)?;
         let node = self.latest_node();
-        let first_items = match self.is_repetition() {
-            true => self.items_of(&value, at)?,
-            false => self.unordered_items_of(&value, at)?,
-        };
+        let (first_items, traversal) = self.traverse(&value, at)?;
         let iterator = iterator.unwrap_or_else(|| self.iterator_of(&value, at));
-        let is_over_set = matches!(value, Value::Set(_));
-        Ok(Loop { first_items, iterator, is_over_set, start, node, position: 0, at })
-    }
-
-    /// Records that the result may depend on the order of a loop.
-    pub(super) fn note_order(&mut self, it: &Loop) {
-        if it.is_over_set {
-            self.set_order.note(it.at.line, it.first_items.len());
-        }
+        Ok(Loop { first_items, iterator, traversal, start, node, position: 0, at })
     }
 
     /// Assigns the next item to the loop's variables. Returns false if there is none.
@@ -105,12 +89,16 @@ impl Interpreter<'_> {
             Value::List(items) if items.is_deque() => value.deque_iterator(),
             Value::List(_) => value.clone(),
             Value::Dict(_) => view_of(value, Method::Keys),
-            Value::Set(items) if self.is_repetition() && items.len() > 1 => {
-                Value::list(self.in_set_order(items.clone(), at).to_vec())
-            }
-            Value::Set(items) if value.identity().is_some() => {
-                let size = Value::Int(items.len() as i64);
-                tagged(Callable::Builtin(Builtin::Set), vec![value.clone(), size])
+            Value::Set(sorted) => {
+                let mut items = sorted.clone();
+                self.set_order.orders.arrange_set(&mut items, at.line);
+                if value.identity().is_none() {
+                    return Value::List(items);
+                }
+
+                let mut operands = vec![value.clone(), Value::Int(items.len() as i64)];
+                operands.extend((!Arc::ptr_eq(&items, sorted)).then_some(Value::List(items)));
+                tagged(Callable::Builtin(Builtin::Set), operands)
             }
             Value::Text(text) => Value::list(text.chars().map(super::text::character).collect()),
             _ => value.items().map_or(Value::None, Value::List),
@@ -248,12 +236,19 @@ impl Interpreter<'_> {
         let [Value::Function(tag), operands @ ..] = &parts[..] else { return Ok(None) };
 
         match (&**tag, operands) {
-            (Callable::Builtin(Builtin::Set), [set, Value::Int(size)]) => match self.latest(set) {
-                Value::Set(items) if items.len() as i64 == *size => {
-                    Ok(items.get(position).cloned())
+            (Callable::Builtin(Builtin::Set), [set, Value::Int(size), order @ ..]) => {
+                let latest = self.latest(set);
+                if latest.length() != Some(*size as usize) {
+                    return Err(changed_in_loop_error(set, at));
                 }
-                _ => Err(changed_in_loop_error(set, at)),
-            },
+
+                // After an item is replaced, Python may or may not visit the new one.
+                if latest != set {
+                    self.note_difference(at.line, Difference::SetOrder);
+                }
+                let items = order.first().unwrap_or(latest).items();
+                Ok(items.and_then(|items| items.get(position).cloned()))
+            }
             (Callable::Method(view, _), [dict, Value::Tuple(keys)]) => {
                 self.entry_at(dict, keys, *view, position, at)
             }

@@ -41,7 +41,7 @@ impl Interpreter<'_> {
 
         if let (Value::Set(items), Method::Pop, []) = (&receiver, method, &arguments.positional[..])
         {
-            let first = self.in_set_order(items.clone(), at).first().cloned();
+            let first = items.get(self.set_order.orders.pick(items.len(), at.line)).cloned();
             let first = first.ok_or_else(|| empty_error(at))?;
             let removed = std::slice::from_ref(&first);
             self.change(receiver, at, |it| mutate_in_place(it, Method::Discard, removed, at))?;

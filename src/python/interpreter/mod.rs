@@ -24,6 +24,7 @@ macro_rules! fail_at_limit {
 mod assign;
 mod builtin;
 mod call;
+mod comprehension;
 mod counter;
 mod effect;
 mod expression;
@@ -33,6 +34,7 @@ mod iterator;
 mod method;
 mod object;
 mod operation;
+mod orders;
 mod record;
 mod recorder;
 mod sequence;
@@ -209,6 +211,7 @@ impl<'a> Interpreter<'a> {
     pub fn set_variable(&mut self, index: usize, value: Value) {
         Arc::make_mut(&mut self.variables)[index] = value;
         self.memory = None;
+        self.set_order.assignments += 1;
     }
 
     /// True if a `disk` variable has been written, and has not been persisted since.
@@ -345,14 +348,23 @@ impl<'a> Interpreter<'a> {
         body: &Block,
         otherwise: &Block,
     ) -> EvalResult<Flow> {
-        let mut items = self.start_loop(items)?;
-        while self.advance(&mut items, variables)? {
+        let mut it = self.start_loop(items)?;
+        while self.advance(&mut it, variables)? {
             self.spend(1, variables.at)?;
-            match self.block(body)? {
-                Flow::Next | Flow::Continue => {}
-                Flow::Break => return Ok(Flow::Next),
-                other => return Ok(other),
-            }
+            let flow = match self.block(body)? {
+                Flow::Next | Flow::Continue => continue,
+                Flow::Break => Flow::Next,
+                other => other,
+            };
+            self.note_order(it.traversal);
+            return Ok(flow);
+        }
+
+        let is_order_free = it.traversal.is_some_and(|traversal| {
+            self.program.independent_loops.contains(&items.at) && self.has_left_no_trace(traversal)
+        });
+        if !is_order_free {
+            self.note_order(it.traversal);
         }
         self.block(otherwise)
     }
@@ -397,14 +409,15 @@ impl<'a> Interpreter<'a> {
         if self.test(condition)? {
             return Ok(());
         }
-        let text = text.map(|text| self.evaluate(text)).transpose()?;
+        let text = text.map(|text| self.annotate(|this| this.evaluate(text))).transpose()?;
         Err(self.program.assertion_error(condition.at, text).into())
     }
 
     /// Returns the items of a collection or a string, for a use that may depend on their order.
     fn items_of(&mut self, value: &Value, at: SourceLocation) -> EvalResult<Arc<Items<Value>>> {
-        let items = self.unordered_items_of(value, at)?;
-        Ok(if let Value::Set(_) = value { self.in_set_order(items, at) } else { items })
+        let (items, traversal) = self.traverse(value, at)?;
+        self.note_order(traversal);
+        Ok(items)
     }
 
     /// Like [`Self::items_of`], for a use that cannot depend on the order of a set.

@@ -219,6 +219,7 @@ impl Interpreter<'_> {
     }
 
     pub(super) fn store(&mut self, slot: Slot, value: Value, at: SourceLocation) -> EvalResult<()> {
+        self.set_order.assignments += 1;
         let before = self.value_in(slot).map_or_default(Value::size);
         let after = value.size();
         self.charge_change(before, after, at)?;

@@ -180,10 +180,12 @@ impl Interpreter<'_> {
         arguments: &Arguments,
         at: SourceLocation,
     ) -> EvalResult<Value> {
+        let mut traversal = None;
         let options = match &arguments.positional[..] {
-            // Only a key can make two items of a set tie.
-            [set @ Value::Set(_)] if arguments.keyword("key").is_none() => {
-                Value::list(self.unordered_items_of(set, at)?.to_vec())
+            [set @ Value::Set(_)] => {
+                let items;
+                (items, traversal) = self.traverse(set, at)?;
+                Value::list(items.to_vec())
             }
             [one] => self.checked_iterator(one, at)?,
             all => Value::list(all.to_vec()),
@@ -191,6 +193,7 @@ impl Interpreter<'_> {
 
         // The best item so far, after its key. Among equal keys, the first one wins.
         let mut best: Option<[Value; 2]> = None;
+        let mut is_tied = false;
         let mut position = 0;
         while let Some(mut item) = self.item_of(&options, position, at)? {
             position += 1;
@@ -203,11 +206,17 @@ impl Interpreter<'_> {
                 let (low, high) =
                     if builtin == Builtin::Max { (&best[0], &key) } else { (&key, &best[0]) };
                 check_order(low, high);
-                if low >= high {
+                let order = low.cmp(high);
+                is_tied = order.is_eq() || is_tied && order.is_gt();
+                if order.is_ge() {
                     continue;
                 }
             }
             best = Some([key, item]);
+        }
+
+        if traversal.is_some_and(|it| is_tied || !self.has_left_no_trace(it)) {
+            self.note_order(traversal);
         }
 
         let found = best.map(|[_, item]| item).or_else(|| arguments.keyword("default").cloned());
@@ -222,10 +231,12 @@ impl Interpreter<'_> {
         at: SourceLocation,
     ) -> EvalResult<Value> {
         let mark = self.mark();
-        let mut items = match arguments.keyword("key") {
-            Some(_) => self.items_of(value, at)?.to_vec(),
-            None => self.unordered_items_of(value, at)?.to_vec(),
+        // Only a key can make two items of a set tie.
+        let (items, traversal) = match arguments.keyword("key") {
+            Some(_) => self.traverse(value, at)?,
+            None => (self.unordered_items_of(value, at)?, None),
         };
+        let mut items = items.to_vec();
         let mut keys = Vec::with_capacity(items.len());
         for item in &mut items {
             self.refresh(item, mark, at)?;
@@ -233,6 +244,11 @@ impl Interpreter<'_> {
         }
         self.refresh_all(&mut keys, mark, at)?;
         self.refresh_all(&mut items, mark, at)?;
+
+        let has_tie = || Value::set(keys.clone()).length() != Some(keys.len());
+        if traversal.is_some_and(|it| has_tie() || !self.has_left_no_trace(it)) {
+            self.note_order(traversal);
+        }
 
         let is_reversed = arguments.keyword("reverse").is_some_and(Value::is_true);
         let list = Value::list(sort_by_key(keys.into_iter().zip(items).collect(), is_reversed));

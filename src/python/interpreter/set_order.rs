@@ -1,134 +1,130 @@
 //! Checks that the result of a step, a property or the top level does not depend on the order of a set.
 //!
-//! Sets are sorted here, while their order in Python is arbitrary. Code that has iterated over a set
-//! therefore runs again with each rotation of the sorted order, forwards and backwards. Among those
-//! orders every item is once the first and once the last, and any three items occur in all their
-//! six arrangements.
+//! Sets are sorted here, while their order in Python is arbitrary. Code that may depend on the order of
+//! some sets therefore runs again with every combination of their orders. If there are too many, it
+//! gets a warning instead.
+//!
+//! Most uses of a set cannot depend on its order, and need no repetition at any size. In those, no item
+//! leaves a trace that another could see, and the results go into a sum, a set or the like.
 //!
 //! If only the order of a dict changes, the step has not read that order. The dict is then marked, and
 //! later steps treat it like a set.
 
-use super::{Effect, Interpreter, MAX_OPERATIONS, TimerKeys};
+use super::object::Mark;
+use super::orders::{Orders, Plan, SetIndex};
+use super::{Effect, EvalResult, Interpreter, MAX_OPERATIONS, TimerKeys};
 use crate::ast::{Expression, ExpressionKind};
 use crate::diagnostic::SourceLocation;
 use crate::differences::runtime::Difference;
 use crate::library::Builtin;
-use crate::value::{Identity, Items, Value, total_size};
+use crate::value::{Items, Measure, Value, total_size};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-/// The operations after which no further repetition of a step begins.
+/// The operations that all repetitions of a step may take together.
 const MAX_REPEATED_OPERATIONS: u64 = 4 * MAX_OPERATIONS as u64;
+
+/// The cost of starting a repetition and of comparing its result, in operations.
+const REPETITION_COST: u64 = 100;
 
 #[derive(Default)]
 pub(super) struct SetOrder {
-    /// The iterations over sets on each line.
-    lines: BTreeMap<u32, Iterations>,
+    pub orders: Orders,
     /// The results of the random choices. A repetition takes them from the first run, because their
     /// positions in `choice(list(a_set))` change with the order.
     chosen: VecDeque<Value>,
-    /// `None` in the first run, whose order is sorted.
-    repetition: Option<Repetition>,
-    /// The identity of the first collection that a repetition has met.
-    first: Option<Option<Identity>>,
+    is_repetition: bool,
+    /// The number of assignments to variables that outlive the current call.
+    pub assignments: u32,
+    /// True while items are tried that this order does not reach. They must change nothing.
+    pub is_probing: bool,
+    /// True while a text is built that only people read.
+    is_annotating: bool,
 }
 
-#[derive(Clone, Copy, Default)]
-struct Iterations {
-    count: u32,
-    /// The size of the largest set.
-    size: usize,
-}
-
+/// A pass over a set that has several orders, with the state of the run at its start.
 #[derive(Clone, Copy)]
-struct Repetition {
-    /// The only line whose sets have another order, or `None` for all lines.
-    line: Option<u32>,
-    rotation: usize,
-    is_reversed: bool,
-    /// True if the first set keeps its order. Equal sets need not have the same order in Python.
-    spares_first: bool,
-}
-
-impl SetOrder {
-    /// Records that the result may depend on the order of a set with `size` items.
-    pub fn note(&mut self, line: u32, size: usize) {
-        if size > 1 {
-            let iterations = self.lines.entry(line).or_default();
-            *iterations =
-                Iterations { count: iterations.count + 1, size: size.max(iterations.size) };
-        }
-    }
-
-    /// Gives the items of a collection the order that they have in this run.
-    fn arrange<T>(&mut self, items: &mut [T], line: u32, identity: Option<Identity>) {
-        let Some(repetition) = self.repetition else { return self.note(line, items.len()) };
-        if repetition.line.is_some_and(|only| only != line) {
-            return;
-        }
-        if repetition.spares_first && *self.first.get_or_insert(identity) == identity {
-            return;
-        }
-
-        items.rotate_left(repetition.rotation % items.len());
-        if repetition.is_reversed {
-            items.reverse();
-        }
-    }
-
-    /// Returns the repetitions that the first run calls for.
-    fn repetitions(&self) -> impl Iterator<Item = Repetition> + use<> {
-        let mut groups: Vec<_> = self.lines.iter().map(|(line, it)| (Some(*line), *it)).collect();
-        if groups.len() > 1 {
-            let size = self.lines.values().map(|it| it.size).max().unwrap_or(0);
-            groups.push((None, Iterations { count: 1, size }));
-        }
-
-        groups.into_iter().flat_map(|(line, Iterations { count, size })| {
-            let nth = move |nth: usize| Repetition {
-                line,
-                rotation: nth / 2,
-                is_reversed: nth % 2 == 1,
-                spares_first: false,
-            };
-            // Two items have only two orders, which are the first two of this sequence.
-            let orders = if size == 2 { 2 } else { 2 * size };
-            let opposite = (count > 1).then_some(Repetition { spares_first: true, ..nth(1) });
-            (1..orders).map(nth).chain(opposite)
-        })
-    }
+pub(super) struct Traversal {
+    set: SetIndex,
+    line: u32,
+    mark: Mark,
+    assignments: u32,
+    effects: usize,
+    choices: usize,
 }
 
 impl<'a> Interpreter<'a> {
-    /// Returns the items of a set in the order in which this run iterates over them.
-    pub(super) fn in_set_order(
+    /// Returns the items of a collection or a string in the order of this run. The caller must pass
+    /// the traversal of a set to [`Self::note_order`], unless that order cannot matter.
+    pub(super) fn traverse(
         &mut self,
-        items: Arc<Items<Value>>,
+        value: &Value,
         at: SourceLocation,
-    ) -> Arc<Items<Value>> {
-        if items.len() < 2 || !self.is_repetition() {
-            self.set_order.note(at.line, items.len());
-            return items;
+    ) -> EvalResult<(Arc<Items<Value>>, Option<Traversal>)> {
+        let mut items = self.unordered_items_of(value, at)?;
+        let Value::Set(_) = value else { return Ok((items, None)) };
+
+        let traversal =
+            self.set_order.orders.arrange_set(&mut items, at.line).map(|set| Traversal {
+                set,
+                line: at.line,
+                mark: self.mark(),
+                assignments: self.set_order.assignments,
+                effects: self.effects.len(),
+                choices: self.choices.len(),
+            });
+        Ok((items, traversal))
+    }
+
+    /// Records that the result may depend on the order of a traversal.
+    pub(super) fn note_order(&mut self, traversal: Option<Traversal>) {
+        if let Some(Traversal { set, line, .. }) = traversal {
+            self.set_order.orders.note(set, line);
         }
-        let mut all = items.to_vec();
-        self.set_order.arrange(&mut all, at.line, Value::Set(items).identity());
-        Arc::new(Items::new(all))
+    }
+
+    /// True if the code since the start of a traversal has changed nothing but the variables of its own
+    /// call, and has had no two effects whose order matters.
+    pub(super) fn has_left_no_trace(&self, since: Traversal) -> bool {
+        let has_changed = since.mark != self.mark()
+            || since.assignments != self.set_order.assignments
+            || since.choices != self.choices.len();
+        !has_changed && by_target(&self.effects[since.effects..]).values().all(|it| it.len() == 1)
     }
 
     /// Returns an input of this run, with the order that its marked dicts have here.
     pub fn in_dict_order(&mut self, value: Value) -> Value {
-        let order = &mut self.set_order;
-        value.rearranged(&mut |part, line, dict| order.arrange(part, line, dict)).unwrap_or(value)
+        let orders = &mut self.set_order.orders;
+        value
+            .rearranged(&mut |part, line, dict| orders.arrange_dict(part, line, dict))
+            .unwrap_or(value)
     }
 
-    /// True if this run repeats another with a different order of sets.
-    pub(super) fn is_repetition(&self) -> bool {
-        self.set_order.repetition.is_some()
+    /// Returns a value as a text shows it, with its sets in the order of this run.
+    pub(super) fn in_text_order(&mut self, value: &Value, at: SourceLocation) -> Value {
+        if value.size().depth == 0 || self.set_order.is_annotating {
+            return value.clone();
+        }
+
+        let orders = &mut self.set_order.orders;
+        value.with_unsorted_sets(&mut |items| {
+            if let Some(set) = orders.arrange_set(items, at.line) {
+                orders.note(set, at.line);
+            }
+        })
+    }
+
+    /// Calls `run`, which builds a text for the event log or for an error.
+    pub(super) fn annotate<T>(&mut self, run: impl FnOnce(&mut Self) -> T) -> T {
+        let outer = std::mem::replace(&mut self.set_order.is_annotating, true);
+        let result = run(self);
+        self.set_order.is_annotating = outer;
+        result
     }
 
     /// Returns the position of a randomly chosen item, which was `index` in the first run.
     pub(super) fn position_of_choice(&mut self, items: &[Value], index: usize) -> usize {
-        if !self.is_repetition() {
+        if !self.set_order.is_repetition {
             self.set_order.chosen.push_back(items[index].clone());
             return index;
         }
@@ -136,7 +132,7 @@ impl<'a> Interpreter<'a> {
         items.iter().position(|item| Some(item) == chosen.as_ref()).unwrap_or(index)
     }
 
-    /// Repeats this finished run with other orders of sets, and records a warning if one ends
+    /// Repeats this finished run with all other orders of its sets, and records a warning if one ends
     /// differently. `create` returns the interpreter as it was before the run, with `variables`.
     /// `repeat` runs the code again, and returns true if its result is the same.
     pub fn check_set_order(
@@ -145,34 +141,50 @@ impl<'a> Interpreter<'a> {
         create: impl Fn() -> Interpreter<'a>,
         repeat: impl Fn(&mut Interpreter<'a>) -> bool,
     ) {
+        // A repetition meets the dicts in the variables before any code runs.
+        let mut inputs = Orders::default();
         for variable in variables {
-            variable.rearranged(&mut |part, line, _| self.set_order.note(line, part.len()));
+            variable.rearranged(&mut |part, line, dict| inputs.arrange_dict(part, line, dict));
         }
-        let Some(&first_line) = self.set_order.lines.keys().next() else { return };
+        let mut plan = Plan::default();
+        plan.append(inputs);
+        plan.append(std::mem::take(&mut self.set_order.orders));
 
+        let run_again = |orders: Orders, first: &mut Self, line: u32| {
+            let mut other = create();
+            other.observations = first.observations;
+            let chosen = first.set_order.chosen.clone();
+            other.set_order =
+                SetOrder { orders, chosen, is_repetition: true, ..SetOrder::default() };
+            other.variables = variables.iter().map(|it| other.in_dict_order(it.clone())).collect();
+
+            let is_same = repeat(&mut other) && first.merge_orders(&other, line);
+            other.count_operations();
+            first.has_read_clock |= other.has_read_clock;
+            is_same.then_some(other)
+        };
+
+        let cost = |run: &Self| {
+            let operations = MAX_OPERATIONS - run.operations_left;
+            REPETITION_COST + u64::from(operations) + u64::from(total_size(variables) / 8)
+        };
         let mut work = 0;
-        for repetition in self.set_order.repetitions() {
-            let line = repetition.line.unwrap_or(first_line);
-            if work > MAX_REPEATED_OPERATIONS {
+        while let Some(line) = plan.first_line() {
+            let excess = plan.line_of_excess(MAX_REPEATED_OPERATIONS / cost(self));
+            if let Some(line) = excess.or((work > MAX_REPEATED_OPERATIONS).then_some(line)) {
                 return self.note_difference(line, Difference::TooManyOrders);
             }
 
-            let mut other = create();
-            other.observations = None;
-            other.set_order.repetition = Some(repetition);
-            other.set_order.chosen.clone_from(&self.set_order.chosen);
-            other.variables = variables.iter().map(|it| other.in_dict_order(it.clone())).collect();
-
-            let is_same = repeat(&mut other) && self.merge_orders(&other, line);
-            other.count_operations();
-            if !is_same {
-                return self.note_difference(line, Difference::SetOrder);
-            }
-
-            // Rearranging and comparing take time too, even if the code does nothing.
-            let size = self.set_order.lines[&line].size as u64;
-            let operations = MAX_OPERATIONS - other.operations_left;
-            work += u64::from(operations) + u64::from(total_size(variables) / 8) + size;
+            let Some(lines) = plan.advance() else { return };
+            let Some(other) = run_again(plan.orders(None), self, lines[0]) else {
+                // Of the lines that use one set, the warning names one that matters by itself.
+                let mut others = lines[1..].iter().copied();
+                let line =
+                    others.find(|line| run_again(plan.orders(Some(*line)), self, *line).is_none());
+                return self.note_difference(line.unwrap_or(lines[0]), Difference::SetOrder);
+            };
+            work += cost(&other);
+            plan.update(other.set_order.orders);
         }
     }
 
@@ -183,11 +195,14 @@ impl<'a> Interpreter<'a> {
             own == other || Value::merge_orders(Arc::make_mut(own), other, line)
         };
         let (own_effects, other_effects) = (by_target(&self.effects), by_target(&other.effects));
-        if own_effects.len() != other_effects.len() {
+        if !own_effects.keys().eq(other_effects.keys())
+            || !own_effects.values().map(Vec::len).eq(other_effects.values().map(Vec::len))
+        {
             return false;
         }
 
-        let mut pairs = own_effects.into_iter().zip(other_effects);
+        let own_indexes: Vec<usize> = own_effects.into_values().flatten().collect();
+        let mut pairs = own_indexes.into_iter().zip(other_effects.into_values().flatten());
         let has_same_effects =
             pairs.all(|(i, j)| match (&mut self.effects[i], &other.effects[j]) {
                 (Effect::Persist(own), Effect::Persist(other)) => merge(own, other),
@@ -208,11 +223,11 @@ impl<'a> Interpreter<'a> {
 /// True if evaluating an expression can change no variable and no object, except by adding a key to
 /// a `defaultdict`.
 pub(super) fn is_pure(expression: &Expression) -> bool {
-    use Builtin::{Filter, Map, Reduce};
+    use Builtin::{DefaultDict, Filter, Map, Print, Reduce};
     use ExpressionKind as Kind;
     let is_pure_itself = match &expression.kind {
         Kind::Builtin(builtin) => {
-            !builtin.has_effect() && !matches!(builtin, Map | Filter | Reduce)
+            !builtin.has_effect() && !matches!(builtin, Map | Filter | Reduce | DefaultDict | Print)
         }
         Kind::Method(method) => !method.is_mutating(),
         // A keyword argument may be a function.
@@ -227,27 +242,31 @@ pub(super) fn is_pure(expression: &Expression) -> bool {
 /// The object of an effect. Only effects on the same one have an order that matters.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Target<'a> {
-    Link(u32),
+    /// A receiver, after the number of earlier disk writes. A crash can come before each of those.
+    Link(u32, u32),
     Timer(&'a str, TimerKeys),
     Disk,
     Application,
 }
 
-/// Returns the indexes of the effects, sorted by their targets. It leaves out those that only annotate
-/// the event log.
-fn by_target(effects: &[Effect]) -> Vec<usize> {
+/// Groups the indexes of the effects. It leaves out those that only annotate the event log.
+fn by_target(effects: &[Effect]) -> BTreeMap<Target<'_>, Vec<usize>> {
     let mut all: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    let mut writes = 0;
     for (index, effect) in effects.iter().enumerate() {
         let target = match effect {
             Effect::Log(_) | Effect::Ignore(_) => continue,
-            Effect::Send { to, .. } => Target::Link(*to),
+            Effect::Send { to, .. } => Target::Link(writes, *to),
             Effect::SetTimer { name, keys, .. } | Effect::CancelTimer(name, keys) => {
                 Target::Timer(name, *keys)
             }
-            Effect::Persist(_) => Target::Disk,
+            Effect::Persist(_) => {
+                writes += 1;
+                Target::Disk
+            }
             _ => Target::Application,
         };
         all.entry(target).or_default().push(index);
     }
-    all.into_values().flatten().collect()
+    all
 }

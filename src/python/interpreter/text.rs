@@ -34,7 +34,7 @@ impl Interpreter<'_> {
     fn append(&mut self, text: &mut String, value: &Value, at: SourceLocation) -> EvalResult<()> {
         self.spend(value.size().values, at)?;
         // Writing to a `String` cannot fail.
-        let _ = write!(text, "{}", value.plain());
+        let _ = write!(text, "{}", self.in_text_order(value.plain(), at));
         self.check_size(Size::flat(text_size(text.len())), at)
     }
 
@@ -65,7 +65,7 @@ impl Interpreter<'_> {
 
     pub(super) fn repr(&mut self, value: &Value, at: SourceLocation) -> EvalResult<Value> {
         self.spend(value.size().values, at)?;
-        Ok(Value::text(&value.to_literal()))
+        Ok(Value::text(&self.in_text_order(value, at).to_literal()))
     }
 
     /// Formats a value by a specification of the form `[[fill]align][+][0][width][type]`.
@@ -96,7 +96,7 @@ impl Interpreter<'_> {
             ("" | "d", Some(number)) => number.to_string(),
             ("b", Some(number)) => format!("{number:b}"),
             ("x", Some(number)) => format!("{number:x}"),
-            ("" | "s", None) => value.to_string(),
+            ("" | "s", None) => self.in_text_order(value, at).to_string(),
             ("d" | "b" | "x", None) | ("s", Some(_)) => return Err(format_error(at)),
             _ => {
                 Difference::UnsupportedFormat.note();

@@ -105,6 +105,15 @@ fn handler_that_depends_on_the_order_has_a_warning() {
         "last = sorted(s, key=len)",
         "last = ''.join(s) == 'bac'",
         "last = reduce(lambda a, b: b, s)",
+        "last = str(s)",
+        "last = f'{[{0: s}]!r}'",
+        "y = ''\nfor x in s: y = x\nlast = y",
+        "for x in s:\n    if (y := x) == 'z': return\nlast = y",
+        "for x in s: pass\nlast = (lambda: x)()",
+        "y = ''\ndef note(x):\n    nonlocal y\n    y = x\nfor x in s: note(x)\nlast = y",
+        "d = defaultdict(int)\nlast = any(x == 'a' or d[x] for x in s), len(d)",
+        "for x in s:\n    if x == 'b': saved = 1\n    greet(x)",
+        "t = set(s)\nfor x in t:\n    if x == 'c':\n        t.remove(x)\n        t.add('C')",
     ] {
         for set in SETS {
             assert!(!warned_lines(&in_handler(body, set)).is_empty(), "{body} with {set}");
@@ -129,6 +138,9 @@ fn handler_that_does_not_depend_on_the_order_has_none() {
         "marks = {x + x for x in s}",
         "marks.update(s)\nfor x in s: greet(x)\nfor x in marks: count += 1",
         "last = choice(list(s))",
+        "last = list(s) == list(s)",
+        "text = str(s)\nlog(text)",
+        "t = set(s)\nwhile t: mark(t.pop())",
         "last = sample(list(s), 1)",
     ] {
         for set in SETS {
@@ -137,12 +149,58 @@ fn handler_that_does_not_depend_on_the_order_has_none() {
     }
 }
 
+/// Returns the first warning of a handler with the set `s`.
+fn difference(body: &str, set: &str) -> Option<Difference> {
+    let program = compile(&in_handler(body, set)).expect(body);
+    let mut process = Process::new(&program, 0, 3, &[]);
+    process.react(Stimulus::Start);
+    assert_eq!(process.failure(), None, "{body}");
+    process.differences().first().map(|(_, difference)| *difference)
+}
+
+fn permutations(letters: &str) -> Vec<String> {
+    if letters.len() < 2 {
+        return vec![letters.to_owned()];
+    }
+    let starting_with = |first: char| {
+        let others = permutations(&letters.replace(first, ""));
+        others.into_iter().map(move |rest| format!("{first}{rest}"))
+    };
+    letters.chars().flat_map(starting_with).collect()
+}
+
 #[test]
-fn every_arrangement_of_three_items_is_tried() {
-    for order in ["ace", "aec", "cae", "cea", "eac", "eca"] {
-        let body =
-            format!("for x in s: step(x * (x in 'ace'))\nlast = trace == '{order}'\ntrace = ''");
-        assert!(!warned_lines(&in_handler(&body, "set('abcdef')")).is_empty(), "{order}");
+fn every_order_of_up_to_five_items_is_tried() {
+    for letters in ["ab", "abc", "abcd", "abcde"] {
+        for order in permutations(letters) {
+            let found = difference(
+                &format!("last = ''.join(s) == '{order}'"),
+                &format!("set('{letters}')"),
+            );
+            assert_eq!(found, Some(Difference::SetOrder), "{order}");
+        }
+    }
+}
+
+#[test]
+fn every_combination_of_the_orders_of_two_sets_is_tried() {
+    for first in permutations("abc") {
+        for second in permutations("abc") {
+            // The second set is met only in one order of the first.
+            let body = format!("last = ''.join(s) == '{first}' and ''.join(set(s)) == '{second}'");
+            assert_eq!(difference(&body, SETS[0]), Some(Difference::SetOrder), "{body}");
+        }
+    }
+}
+
+#[test]
+fn every_order_of_a_dict_from_a_set_is_tried_in_later_steps() {
+    for order in permutations("abcd") {
+        let source = format!(
+            "table = dict.fromkeys(set('abcd'))\nlast = None\n\
+             def on_start():\n    last = ''.join(table) == '{order}'\n"
+        );
+        assert_eq!(warned_lines(&source), [1], "{order}");
     }
 }
 
@@ -150,27 +208,50 @@ fn every_arrangement_of_three_items_is_tried() {
 fn warning_names_the_loop_that_matters() {
     let source = in_handler("for x in s: mark(x)\nfor x in s: keep(x)", SETS[0]);
     assert_eq!(warned_lines(&source), [source.lines().count() as u32]);
+
+    let source = in_handler("for x in s: keep(x)\nfor x in s: mark(x)", SETS[0]);
+    assert_eq!(warned_lines(&source), [source.lines().count() as u32 - 1]);
 }
 
 #[test]
-fn large_set_may_be_summed_but_is_never_trusted_untried() {
-    let difference = |body: &str, size: u32| {
-        let program = compile(&in_handler(body, &format!("set(range({size}))"))).expect(body);
-        let mut process = Process::new(&program, 0, 3, &[]);
-        process.react(Stimulus::Start);
-        process.differences().first().map(|(_, difference)| *difference)
-    };
+fn large_set_has_no_warning_where_its_order_cannot_matter() {
     for body in [
         "count = sum(s)",
         "count = sum(x for x in s if x % 3 == me)",
-        "count = sum([2 * x for x in s])",
-        "last = all(x >= 0 for x in s)",
-        "marks = {x % 7 for x in s}",
+        "count = sum([same(x) for x in s])",
+        "count = len([x for x in s if x % 2])",
+        "last = all(x >= 0 for x in s), all(x > 0 for x in s), any(x == 3 for x in s)",
+        "last = any(x + y == 3 for x in s for y in set(range(9)))",
+        "marks = {x % 7 for x in s} | set(x % 9 for x in s)",
+        "last = sorted(s), sorted(list(s)), sorted((-x for x in s), reverse=True)",
+        "last = min(s), max((x % 3 for x in s), default=0)",
+        "last = max(s, key=lambda x: x if x > 3 else 0), sorted(s, key=lambda x: -x)",
+        "for x in s: assert x >= 0",
+        "for x in s:\n    y = x + 1\n    if y == 0: return\nfor x in s: log(x)",
+        "for x in s:\n    if x < n: send(x, 'note', x)",
+        "log(f'{s}')",
     ] {
-        assert_eq!(difference(body, 5000), None, "{body}");
+        assert_eq!(difference(body, "set(range(500))"), None, "{body}");
     }
-    assert_eq!(difference("for x in s: count += x", 300), None);
-    assert_eq!(difference("for x in s: count += x", 5000), Some(Difference::TooManyOrders));
+}
+
+#[test]
+fn large_set_is_never_trusted_untried() {
+    for body in [
+        "last = ''.join(s) == 'bdface'",
+        "for x in s: count += 1",
+        "for x in s:\n    if x == 'c': break",
+        "y = ''\nfor x in s:\n    assert y + x != 'ac'\n    y = x",
+        "last = max(s, key=len)",
+        "last = max([[] for x in s])",
+        "last = any(x == 'a' or table[x] for x in s)",
+        "last = str(s)",
+    ] {
+        assert_eq!(difference(body, "set('abcdef')"), Some(Difference::TooManyOrders), "{body}");
+    }
+
+    let many = "last = len([list(set(s)) for _ in range(9)])";
+    assert_eq!(difference(many, SETS[0]), Some(Difference::TooManyOrders));
 }
 
 #[test]

@@ -5,7 +5,7 @@
 //! removes the mark, and the repetitions of that step then set it again.
 
 use super::dict::{Entry, Order};
-use super::{Identity, Items, Value};
+use super::{Identity, Items, Measure, Value};
 use std::sync::Arc;
 
 /// The part of a dict's order that is arbitrary.
@@ -35,6 +35,36 @@ impl Value {
             arrange(&mut order.indexes[first..=last], line, entries.identity);
         }
         Some(value)
+    }
+
+    /// Returns the value with the items of each set as `arrange` leaves them. The sets of the result may
+    /// be unsorted, so it is only for a text.
+    pub(crate) fn with_unsorted_sets(
+        &self,
+        arrange: &mut dyn FnMut(&mut Arc<Items<Self>>),
+    ) -> Self {
+        let mut value = self.clone();
+        if let Self::Set(items) = &mut value {
+            arrange(items);
+        }
+        if self.size().depth < 2 || self.is_process() {
+            return value;
+        }
+
+        let mut visit = |part: &mut Self| *part = part.with_unsorted_sets(arrange);
+        match &mut value {
+            Self::Tuple(items) | Self::List(items) | Self::Set(items) | Self::Record(items) => {
+                Arc::make_mut(items).all.iter_mut().for_each(visit);
+            }
+            Self::Dict(entries) => {
+                for (key, value) in &mut Arc::make_mut(entries).all {
+                    visit(key);
+                    visit(value);
+                }
+            }
+            _ => {}
+        }
+        value
     }
 
     /// Marks the dicts in `own` that have another order in `other`, because of a set on `line`.
