@@ -5,6 +5,7 @@ use super::fixes::FixVerdict;
 use super::{BAD_INPUT, CommandResult, OutputFormat, Report, files, markdown, print_notice, text};
 use bivalent_history::FileKind;
 use bivalent_history::lab::HistoryEditor;
+use bivalent_playground::Session;
 use bivalent_playground::export::{
     ProgramDiagnostics, ResolvedBlock, block_diagnostics, block_start, block_warnings,
     resolve_block, without_files,
@@ -53,6 +54,7 @@ pub struct ProgramText {
     block: Option<BlockText>,
     /// The file of a history in the block, if its link holds only an excerpt.
     pub history_file: Option<Box<HistoryEditor>>,
+    printed_warnings: Vec<DiagnosticView>,
 }
 
 /// A program's link, which is empty if it has errors. Lines are those of the file.
@@ -151,6 +153,30 @@ pub fn is_python(path: &Path) -> bool {
     has_extension(path, &["py"])
 }
 
+/// Formats the compiler's warnings about the run's program and those `of_runs`, with their places in its
+/// file if it has one. It omits those that were printed when the file was read.
+pub fn format_warnings(
+    run: &Session,
+    program: Option<&ProgramText>,
+    of_runs: &[RunWarning],
+    language: Language,
+) -> Vec<String> {
+    if let Some(program) = program {
+        let mut all = program.warnings(of_runs, language);
+        all.retain(|warning| !program.printed_warnings.contains(warning));
+        return all.iter().map(|warning| program.format_warning(warning, language)).collect();
+    }
+
+    let format = |DiagnosticView { line, text, .. }| {
+        let text = text::replace_controls(&text);
+        say!(language, "Warning: line {line}: {text}", "警告：第 {line} 行：{text}")
+    };
+    let of_runs: Vec<_> = of_runs.iter().map(RunWarning::view).collect();
+    let mut all = run.driver().program_warnings(language);
+    all.retain(|warning| !of_runs.contains(warning));
+    all.into_iter().chain(of_runs).map(format).collect()
+}
+
 /// Returns the link that runs the text of an editor's link, and prints its errors and, if `warns`, its
 /// warnings.
 pub fn link_of_text(
@@ -161,15 +187,28 @@ pub fn link_of_text(
 ) -> Result<String, Box<dyn Error>> {
     let name = say!(language, "the link's text", "链接中的文本");
     let block = Some(BlockText { text: text.to_owned(), offset: 0 });
-    let program =
-        ProgramText { name, path: None, source: text.to_owned(), block, history_file: None };
+    let program = ProgramText {
+        name,
+        path: None,
+        source: text.to_owned(),
+        block,
+        history_file: None,
+        printed_warnings: Vec::new(),
+    };
     program.check_block(run, language).report(warns, language)
 }
 
 impl ProgramText {
     fn of_file(path: &Path, source: &str, block: Option<BlockText>) -> Self {
         let (name, path) = (path.display().to_string(), Some(path.to_owned()));
-        Self { name, path, source: source.to_owned(), block, history_file: None }
+        Self {
+            name,
+            path,
+            source: source.to_owned(),
+            block,
+            history_file: None,
+            printed_warnings: Vec::new(),
+        }
     }
 
     fn check_python(self, language: Language) -> Result<Checked, Box<dyn Error>> {
@@ -296,8 +335,9 @@ impl Checked {
     }
 
     /// Prints the errors and, if `warns`, the warnings. Returns the link unless there are errors.
-    pub fn report(&self, warns: bool, language: Language) -> Result<String, Box<dyn Error>> {
+    pub fn report(&mut self, warns: bool, language: Language) -> Result<String, Box<dyn Error>> {
         if warns {
+            self.program.printed_warnings.clone_from(&self.warnings);
             self.program.warn(&self.warnings, language);
         }
         self.errors.iter().for_each(|error| print_notice(&self.program.format(error)));

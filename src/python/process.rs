@@ -490,12 +490,12 @@ impl Process {
                     let value = interpreter.call(&self.program().functions[function], arguments)?;
 
                     if property.operator == TemporalOperator::LeadsTo {
-                        return Ok(read_pairs(&value, self.process_count(), property)?);
+                        return Ok(read_pairs(&value, property, met)?);
                     }
                     if has_unreduced_conditions(&value, property.operator) {
                         met.note_difference(property.at.line, Difference::UnreducedConditions);
                     }
-                    Ok(TruthValues { conditions: 0, goals: value.is_true().into() })
+                    Ok(TruthValues { goals: value.is_true().into(), ..TruthValues::default() })
                 };
 
                 let mut interpreter = create();
@@ -523,6 +523,13 @@ impl Process {
         })
     }
 
+    /// Records that a property has returned another number of pairs than before, and returns the error.
+    pub fn reject_property(&self, property: &ProgramProperty) -> Diagnostic {
+        let error = property.malformed();
+        self.observations().note_error(&error);
+        error
+    }
+
     /// Returns the quorums that the process is collecting.
     pub fn quorums(&self) -> Vec<Quorum> {
         let conditions = self.program().quorum_conditions.iter();
@@ -541,27 +548,27 @@ impl Process {
     }
 }
 
-/// Reads the result of a `leads_to_` function: one pair, or one for each of the `n` processes.
+/// Reads the result of a `leads_to_` function: one pair, or a list of pairs.
 fn read_pairs(
     result: &Value,
-    n: u32,
     property: &ProgramProperty,
+    met: &Observations,
 ) -> Result<TruthValues, Diagnostic> {
     let pairs = match result {
-        Value::List(pairs) if pairs.len() == n as usize => &pairs[..],
+        Value::List(pairs) => &pairs[..],
         one => std::slice::from_ref(one),
     };
-    let mut all = TruthValues::default();
-    for (bit, pair) in (0..u128::BITS).zip(pairs) {
+    if pairs.is_empty() || pairs.len() > u128::BITS as usize {
+        return Err(property.malformed());
+    }
+
+    let mut all = TruthValues { pairs: pairs.len() as u32, ..TruthValues::default() };
+    for (bit, pair) in pairs.iter().enumerate() {
         let items = if let Value::Tuple(items) = pair { &items[..] } else { &[] };
-        let [condition, goal] = items else {
-            let name = &property.name;
-            return Err(diagnostic!(
-                property.at,
-                "`{name}` must return a pair `(condition, goal)`, or a list with one pair for every process.",
-                "`{name}` 必须返回二元组 `(条件, 目标)`，或者返回列表，其中每个进程对应一个二元组。"
-            ));
-        };
+        let [condition, goal] = items else { return Err(property.malformed()) };
+        if items.iter().any(|it| has_unreduced_conditions(it, property.operator)) {
+            met.note_difference(property.at.line, Difference::UnreducedConditions);
+        }
         all.conditions |= u128::from(condition.is_true()) << bit;
         all.goals |= u128::from(goal.is_true()) << bit;
     }

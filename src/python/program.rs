@@ -8,6 +8,7 @@ use crate::class::Class;
 use crate::declarations::{Count, Declarations};
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
 use crate::differences::find_differences;
+use crate::differences::runtime::Difference;
 use crate::faults::{Scope, find_scopes};
 use crate::labels::{Labels, read_labels};
 use crate::lexer::MAX_DIAGNOSTICS;
@@ -84,6 +85,8 @@ impl TemporalOperator {
 pub struct TruthValues {
     pub conditions: u128,
     pub goals: u128,
+    /// The number of pairs, or 0 for a single truth value.
+    pub pairs: u32,
 }
 
 /// A user-defined property: a predicate over all processes.
@@ -99,6 +102,14 @@ pub struct ProgramProperty {
     pub reads: Vec<usize>,
     pub scope: Scope,
     pub(crate) function: usize,
+}
+
+impl ProgramProperty {
+    /// Returns the error for a result of the wrong form. It says nothing about the processes, and so
+    /// violates nothing.
+    pub(crate) fn malformed(&self) -> Diagnostic {
+        Difference::MalformedProperty.warning_at(self.at).at_limit(Difference::MalformedProperty)
+    }
 }
 
 /// A quorum condition in the source, such as `len(votes) >= majority`.

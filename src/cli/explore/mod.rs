@@ -8,21 +8,20 @@ pub use random::RandomSearchResult;
 pub use report::counterexample_link;
 
 use super::portfolio::{DEFAULT_TIME_LIMIT_SECONDS, Resources, run_portfolio_search};
-use super::program::ProgramText;
+use super::program::{ProgramText, format_warnings};
 use super::seeds::{SeedRange, Shard, ShardResult, interrupt_flag};
 use super::start::SearchStart;
-use super::{CommandResult, OutputFormat, Report, exhaustive, print_notice, text};
+use super::{BAD_INPUT, CommandResult, OutputFormat, Report, VIOLATED, exhaustive, print_notice};
 use bivalent_playground::{
     EarlyStop, ParallelOptions, ParallelResult, Reductions, SearchStrategy, Session,
     with_late_start,
 };
 use bivalent_portfolio::tuning::{MAX_BOUNDED_SEARCH_BYTES, MIN_SIMULATED_ROUNDS};
 use bivalent_portfolio::{NO_BYZANTINE_PROCESS_WARNING, SearchPortfolio};
+use bivalent_protocols::python::Difference;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, join_sentences, one_of};
-use bivalent_wire::{
-    DiagnosticView, ExplorationStatus, FaultBudget, RunWarning, SearchSummary, SearchTarget,
-};
+use bivalent_wire::{ExplorationStatus, FaultBudget, RunWarning, SearchSummary, SearchTarget};
 use random::explore_randomly;
 use report::SearchReport;
 use serde_json::json;
@@ -204,7 +203,7 @@ pub fn run_model_checker(
         run = start.open()?;
     }
 
-    let known_warnings = warnings(&run, program, &[], language);
+    let known_warnings = format_warnings(&run, program, &run.run_warnings(language), language);
     known_warnings.iter().for_each(|warning| print_notice(warning));
     if faults.lies > 0 && !run.driver().has_byzantine_candidate() {
         print_notice(NO_BYZANTINE_PROCESS_WARNING.say(language));
@@ -228,8 +227,14 @@ pub fn run_model_checker(
     };
 
     // Some warnings appear only when the program runs.
-    let all_warnings = warnings(&run, program, &of_search, language).into_iter();
+    let of_runs = run_warnings(&run, of_search, language);
+    let all_warnings = format_warnings(&run, program, &of_runs, language).into_iter();
     report.notices.extend(all_warnings.filter(|warning| !known_warnings.contains(warning)));
+
+    let is_malformed = of_runs.iter().any(|it| it.kind == Difference::MalformedProperty as u32);
+    if is_malformed && report.code != VIOLATED {
+        report.code = BAD_INPUT;
+    }
     Ok(report)
 }
 
@@ -489,28 +494,10 @@ fn format_options(options: ParallelOptions, property: Option<&str>) -> String {
     flags.join(" ")
 }
 
-/// Formats the warnings about the run's program, with their places in its file if it has one. They
-/// include those `of_search`, whose threads have runs of their own.
-fn warnings(
-    run: &Session,
-    program: Option<&ProgramText>,
-    of_search: &[RunWarning],
-    language: Language,
-) -> Vec<String> {
-    let mut of_runs = run.run_warnings(language);
-    of_runs.retain(|warning| !of_search.contains(warning));
-    of_runs.extend_from_slice(of_search);
-
-    if let Some(program) = program {
-        let all = program.warnings(&of_runs, language);
-        return all.iter().map(|warning| program.format_warning(warning, language)).collect();
-    }
-    let format = |DiagnosticView { line, text, .. }| {
-        let text = text::replace_controls(&text);
-        say!(language, "Warning: line {line}: {text}", "警告：第 {line} 行：{text}")
-    };
-    let of_runs: Vec<_> = of_runs.iter().map(RunWarning::view).collect();
-    let mut all = run.driver().program_warnings(language);
-    all.retain(|warning| !of_runs.contains(warning));
-    all.into_iter().chain(of_runs).map(format).collect()
+/// Returns the warnings that `run` has met, and those `of_search`, whose threads have runs of their own.
+fn run_warnings(run: &Session, of_search: Vec<RunWarning>, language: Language) -> Vec<RunWarning> {
+    let mut all = run.run_warnings(language);
+    all.retain(|warning| !of_search.contains(warning));
+    all.extend(of_search);
+    all
 }

@@ -7,7 +7,7 @@ use super::{diagnostic_view, truncated};
 use bivalent_engine::check::{GoalKind, Monitor, PropertyVerdict, SearchTraits, VerdictStatus};
 use bivalent_engine::sim::{LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_python::{
-    Diagnostic, Faults, FlowGraph, Process, Program, ProgramProperty, TemporalOperator,
+    Diagnostic, Difference, Faults, FlowGraph, Process, Program, ProgramProperty, TemporalOperator,
     TruthValues, Value, translation,
 };
 use bivalent_wire::words::{Language, Phrase, list, verbatim};
@@ -65,6 +65,9 @@ pub struct UserProperty {
     /// The goals that are still owed, as bits: those of a leads-to property whose condition was
     /// true, or that of a reachability property.
     owed: u128,
+    /// The number of pairs that a leads-to property has returned, or 0. It must not change, because a
+    /// position is all that connects a goal to its condition.
+    pairs: u32,
     /// The first limit of the interpreter at which the property could not be evaluated.
     first_limit: Option<Diagnostic>,
     /// The last step after which the property was true.
@@ -80,6 +83,7 @@ impl UserProperty {
             program,
             title: quoted_title(property.title.as_ref().unwrap_or(&words)),
             owed: (property.operator == TemporalOperator::Reachable).into(),
+            pairs: 0,
             first_limit: None,
             last_true: None,
             property: Arc::new(property),
@@ -133,7 +137,12 @@ impl UserProperty {
         let Some(one) = self.any_process.as_ref().filter(|_| !self.is_suspended()) else {
             return Ok(TruthValues::default());
         };
-        one.evaluate_property(&self.property, self.views().map(|(_, view)| view).collect())
+        let values =
+            one.evaluate_property(&self.property, self.views().map(|(_, view)| view).collect())?;
+        if self.pairs > 0 && values.pairs != self.pairs {
+            return Err(one.reject_property(&self.property));
+        }
+        Ok(values)
     }
 
     fn views(&self) -> impl Iterator<Item = (u32, Value)> {
@@ -231,8 +240,9 @@ impl Monitor<ScriptProcess> for UserProperty {
             && self.seen.len() == process.process_count() as usize
         {
             match self.truth_values() {
-                Ok(TruthValues { conditions, goals }) => {
-                    self.owed = (self.owed | conditions) & !goals
+                Ok(TruthValues { conditions, goals, pairs }) => {
+                    self.owed = (self.owed | conditions) & !goals;
+                    self.pairs = self.pairs.max(pairs);
                 }
                 // Any goal may hold in a state that cannot be evaluated.
                 Err(error) if error.limit.is_some() => self.owed = 0,
@@ -277,7 +287,8 @@ impl Monitor<ScriptProcess> for UserProperty {
     }
 
     fn waiting_processes(&self) -> ProcessSet {
-        let is_waiting = self.is_eventual() && !self.is_suspended();
+        let has_pair_per_process = self.pairs as usize == self.seen.len();
+        let is_waiting = has_pair_per_process && !self.is_suspended();
         let processes = (0..self.seen.len() as u32).map(ProcessId);
         processes.filter(|p| is_waiting && self.owed >> p.0 & 1 == 1).collect()
     }
@@ -335,6 +346,17 @@ impl Monitor<ScriptProcess> for UserProperty {
                     )
                 }
             },
+            (None, _)
+                if let Some(error) = &self.first_limit
+                    && error.limit == Some(Difference::MalformedProperty) =>
+            {
+                let description = describe_diagnostic(error, language);
+                say!(
+                    language,
+                    "Not checked, because of an error on {description}",
+                    "没有检查，因为有错误，位置在{description}"
+                )
+            }
             (None, _) if let Some(error) = &self.first_limit => {
                 let description = describe_diagnostic(error, language);
                 say!(
@@ -385,10 +407,10 @@ impl Monitor<ScriptProcess> for UserProperty {
 
     fn fingerprint(&self) -> u128 {
         let state = (&self.seen, self.violation.is_some());
-        if self.unhandled.is_empty() && self.owed == 0 {
+        if self.unhandled.is_empty() && self.owed == 0 && self.pairs == 0 {
             digest_of(&state)
         } else {
-            digest_of(&(state, self.unhandled, self.owed))
+            digest_of(&(state, self.unhandled, self.owed, self.pairs))
         }
     }
 }

@@ -49,6 +49,8 @@ pub enum Difference {
     TooManyOrders,
     /// A lock became a key or an item of a set, which is a copy.
     LockAsKey,
+    /// A leads-to property returned no pairs, or not always as many.
+    MalformedProperty,
 }
 
 thread_local! {
@@ -56,7 +58,7 @@ thread_local! {
 }
 
 impl Difference {
-    const ALL: [Self; 21] = [
+    const ALL: [Self; 22] = [
         Self::EagerItems,
         Self::SharedDefault,
         Self::LostOrder,
@@ -78,6 +80,7 @@ impl Difference {
         Self::UnsupportedObject,
         Self::TooManyOrders,
         Self::LockAsKey,
+        Self::MalformedProperty,
     ];
 
     /// Returns the kind that has this number in a link.
@@ -85,9 +88,10 @@ impl Difference {
         Self::ALL.into_iter().find(|it| *it as u32 == number)
     }
 
-    /// True for a limit of the interpreter, at which a step or a property stops.
+    /// True if a step or a property stops here, and the rest of its run is not checked.
     pub fn is_limit(self) -> bool {
         (Self::UnsupportedNumber..=Self::UnsupportedObject).contains(&self)
+            || self == Self::MalformedProperty
     }
 
     /// Notes a difference in code that does not know the line, such as the order of values. The
@@ -203,6 +207,11 @@ impl Difference {
                 at,
                 "Unlike in Python, an object cannot contain itself, a nested function cannot outlive its call, and a property's constant cannot change. A run is not checked beyond this line.",
                 "与 Python 不同，对象不能包含自身，嵌套函数不能在外层调用结束后继续使用，性质读取的常量也不能修改。运行到这一行之后不再检查。"
+            ),
+            Self::MalformedProperty => diagnostic!(
+                at,
+                "This property must return a pair `(condition, goal)`, or a list of up to 128 such pairs whose length never changes. To exempt a process, make its goal true.",
+                "这条性质必须返回二元组 `(条件, 目标)`，或者由这样的二元组构成的列表，其长度不超过 128 且始终不变。要排除某个进程，请让它的目标为真。"
             ),
             Self::LockAsKey => diagnostic!(
                 at,
