@@ -252,7 +252,7 @@ fn execute(mut command: Command, lang: Language, embed_script: &str) -> CommandR
 
     match command {
         Command::List(arguments) => list::list_protocols(&arguments, lang),
-        Command::Run(arguments) => run::replay_run(&arguments, lang),
+        Command::Run(arguments) => run::replay_run(&arguments, program.as_ref(), lang),
         Command::Sweep(arguments) => sweep::sweep_seeds(&arguments, lang),
         Command::Refute(arguments) => refute::fuzz_verdicts(&arguments, lang),
         Command::Explore(arguments) => {

@@ -1,5 +1,6 @@
 //! `run`: replays the run that a scenario URL describes, up to a given step.
 
+use super::program::{ProgramText, format_warnings};
 use super::stepless::report_overlay_or_history;
 use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_playground::{Document, Link, LinkError, MAX_STEPS, blocked_line, open_at_start};
@@ -27,7 +28,11 @@ pub struct Arguments {
 }
 
 /// Runs `bivalent run`: replays a scenario URL and reports the state at the requested step.
-pub fn replay_run(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn replay_run(
+    arguments: &Arguments,
+    program: Option<&ProgramText>,
+    language: Language,
+) -> CommandResult {
     let link = match Link::read(&arguments.link) {
         Err(LinkError::Overlay { .. } | LinkError::History) if arguments.to.is_none() => {
             let document = Document::open(&arguments.link)?;
@@ -49,7 +54,15 @@ pub fn replay_run(arguments: &Arguments, language: Language) -> CommandResult {
             "仍有任务在程序第 {line} 行等待锁。"
         )
     }));
-    report_run(&view, notices, &arguments.format, language)
+
+    let mut report = report_run(&view, notices, &arguments.format, language)?;
+    report.notices.extend(format_warnings(
+        &session,
+        program,
+        &session.run_warnings(language),
+        language,
+    ));
+    Ok(report)
 }
 
 /// Returns the step in the `at` field of a scenario URL, if it has that field. Only the raw `text`

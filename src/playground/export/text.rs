@@ -35,7 +35,7 @@ pub fn render_text(report: &RunReport) -> String {
     );
     for property in properties {
         let title = &property.title;
-        let verdict = &property.verdict_title;
+        let verdict = property.shown_verdict_title(language);
         let why = &property.why;
         text += &say!(language, "{title}: {verdict}. {why}\n", "{title}：{verdict}。{why}\n");
     }
