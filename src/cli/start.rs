@@ -51,6 +51,7 @@ impl SearchStart {
     pub fn open(&self) -> Result<Box<Session>, OpenError> {
         let mut run = open_at_link_step(self.link.clone())?;
         run.assume(SearchAssumptions { property: self.property, ..SearchAssumptions::default() });
+        run.explained_property = self.property;
         Ok(run)
     }
 }

@@ -344,7 +344,7 @@ const CAUSES: &[(&str, &str)] = &[
         "p0 has counted = 12 and closed = {1, 2}; p1 has counted = 8 and closed = {0, 2}; …",
     ),
     ("own/write-lamport-clocks", "p0 stamps an event 8"),
-    ("own/write-two-phase-commit", "p0 has decided = 1; p1 has proposed = 0"),
+    ("own/write-two-phase-commit", "p0 decides 0"),
     ("own/write-lamport-order", "p0 delivers 7, then p1 delivers 8"),
     ("own/write-raft-election", "p0 has term = 1 and leader = 0; p1 has term = 1 and leader = 1"),
     ("own/write-paxos", "p0 decides 1, then p1 decides 2"),

@@ -51,6 +51,7 @@ impl Driver<'_> {
         let mut link = self.run.link();
         link.scenario.interventions.retain(|one| one.step <= self.run.current_step());
         let mut run = open_at_link_step(link).ok()?;
+        run.explained_property = self.assumed.property;
         (finding.trace.is_empty() || run.act(&finding.trace).is_ok()).then_some(run)
     }
 

@@ -49,6 +49,11 @@ impl Failure {
     /// Returns an earlier violation of a minor property. It is closer to the fault, so its cause
     /// is more precise.
     pub fn forerunner(self, machine: &TimeMachine<AnyProtocol>) -> Option<Self> {
+        // The properties of a program need not have anything to do with each other.
+        if machine.protocol().info().name == python::ABOUT.name {
+            return None;
+        }
+
         let state = machine.state();
         let earlier = Self::violations(machine).filter(|it| it.step < self.step);
         let first = Self::pick(state, earlier.filter(|it| it.is_minor(state)), None)?;
@@ -60,16 +65,18 @@ impl Failure {
     }
 
     /// Returns the liveness property of a user's program that is false, if the run has ended.
-    pub fn missed_goal(machine: &TimeMachine<AnyProtocol>) -> Option<Self> {
+    pub fn missed_goal(machine: &TimeMachine<AnyProtocol>, run: &Run) -> Option<Self> {
         let has_ended = machine.is_over() && machine.engine().is_quiescent() && machine.step() > 0;
         if !has_ended || machine.protocol().info().name != python::ABOUT.name {
             return None;
         }
-        let property = machine.state().monitors().iter().position(|monitor| {
-            let status = monitor.status(machine.engine());
-            monitor.must_hold_eventually()
-                && matches!(status, VerdictStatus::Pending | VerdictStatus::Impossible)
-        })?;
+        let (property, _) =
+            machine.state().monitors().iter().enumerate().find(|(index, monitor)| {
+                let status = monitor.status(machine.engine());
+                run.explains(*index)
+                    && monitor.must_hold_eventually()
+                    && matches!(status, VerdictStatus::Pending | VerdictStatus::Impossible)
+            })?;
         Some(Self { property, step: machine.step() })
     }
 
@@ -83,6 +90,11 @@ impl Failure {
 }
 
 impl Run {
+    /// True if the script may explain a failure of the property with this index.
+    pub(crate) fn explains(&self, property: usize) -> bool {
+        self.explained_property.is_none_or(|only| only as usize == property)
+    }
+
     /// Returns the failure to report among the properties that now have this verdict.
     pub(crate) fn failure(&self, verdict: VerdictStatus) -> Option<Failure> {
         let (machine, now) = (self.machine(), self.current_step());

@@ -76,6 +76,8 @@ pub struct Run {
     pub(crate) comparison: Option<Comparison>,
     /// True if all proposals are left to the user, until the rules of an action decide.
     pub(crate) withholds_values: bool,
+    /// The index of the only property whose failure the script explains, if one was asked for.
+    pub explained_property: Option<u32>,
     /// The diagrams or executions of the imported file, if it has several.
     pub(crate) parts: Vec<TracePart>,
     requests: RequestCache,
@@ -126,6 +128,7 @@ impl Run {
             performed: BTreeMap::new(),
             comparison: None,
             withholds_values: false,
+            explained_property: None,
             parts: Vec::new(),
             requests: RequestCache::default(),
         }

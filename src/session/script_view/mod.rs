@@ -75,12 +75,13 @@ fn intervened_at(run: &Run) -> u32 {
 }
 
 fn violation_in(run: &Run, machine: &TimeMachine<AnyProtocol>) -> Option<Failure> {
-    Failure::pick(machine.state(), Failure::violations(machine), run.last_own_step())
+    let violations = Failure::violations(machine).filter(|it| run.explains(it.property));
+    Failure::pick(machine.state(), violations, run.last_own_step())
 }
 
 /// Returns the failure to explain among the steps that the run has simulated.
 pub(crate) fn known_failure(run: &Run) -> Option<Failure> {
-    violation_in(run, run.machine()).or_else(|| Failure::missed_goal(run.machine()))
+    violation_in(run, run.machine()).or_else(|| Failure::missed_goal(run.machine(), run))
 }
 
 /// Returns the script of the current branch, and the violation that it explains. Only an outcome
@@ -135,7 +136,7 @@ pub(crate) fn plan_script(run: &Run, language: Language) -> (ScriptView, Option<
     if let Some(violation) = violation {
         let (explained, steps) = explain_violation(violation, &mut machine, language);
         (view.violation, key_steps) = (Some(explained), steps);
-    } else if let Some(goal) = Failure::missed_goal(&machine)
+    } else if let Some(goal) = Failure::missed_goal(&machine, run)
         && let Some((explained, steps)) = explain_missed_goal(goal, &mut machine, language)
     {
         (view.missed_goal, key_steps) = (Some(explained), steps);
