@@ -1,9 +1,9 @@
 //! Effects: messages, timers, decisions, random choices and output.
 
 use super::call::Arguments;
-use super::operation::number;
+use super::operation::{calculate, number};
 use super::{EvalResult, EvalStop, Interpreter};
-use crate::ast::{Collection, Expression};
+use crate::ast::{Collection, Expression, Operator};
 use crate::calls::{AwaitTimer, CALL_KEYWORD};
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
 use crate::differences::runtime::Difference;
@@ -77,7 +77,7 @@ impl Interpreter<'_> {
             Builtin::RandInt | Builtin::RandRange => {
                 let mut bounds = all.to_vec();
                 if let (Builtin::RandInt, Some(last)) = (builtin, all.get(1).and_then(number)) {
-                    bounds[1] = Value::Int(last.saturating_add(1));
+                    bounds[1] = calculate(Operator::Plus, last, 1, at)?;
                 }
                 let range = self.range(&bounds, at)?;
                 self.effect(Builtin::Choice, &vec![range].into(), at)

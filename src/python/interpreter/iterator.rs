@@ -20,11 +20,11 @@
 
 use super::call::Arguments;
 use super::object::Mark;
-use super::operation::number;
+use super::operation::{calculate, number};
 use super::recorder::Slot;
 use super::set_order::Traversal;
 use super::{EvalResult, EvalStop, Interpreter};
-use crate::ast::{Expression, ExpressionKind};
+use crate::ast::{Expression, ExpressionKind, Operator};
 use crate::diagnostic::{SourceLocation, diagnostic};
 use crate::differences::runtime::Difference;
 use crate::flow::NodeId;
@@ -253,7 +253,7 @@ impl Interpreter<'_> {
                 self.entry_at(dict, keys, *view, position, at)
             }
             (Callable::Builtin(Builtin::Enumerate), [inner, Value::Int(start)]) => {
-                let number = Value::Int(start.saturating_add(position as i64));
+                let number = calculate(Operator::Plus, *start, position as i64, at)?;
                 let item = self.item_at(inner, position, at)?;
                 Ok(item.map(|item| Value::tuple(vec![number, item])))
             }

@@ -3,7 +3,7 @@
 use super::call::Arguments;
 use super::effect::nothing_to_choose_error;
 use super::iterator::zip_of;
-use super::operation::{number, range_length};
+use super::operation::{calculate, number, range_length};
 use super::{EvalResult, Interpreter, MAX_MEMORY};
 use crate::ast::{Collection, Operator};
 use crate::diagnostic::SourceLocation;
@@ -82,7 +82,8 @@ impl Interpreter<'_> {
             Builtin::Reversed => items.iter().rev().cloned().collect(),
             Builtin::Enumerate => {
                 let start = second.map_or(Ok(0), |it| self.integer(it, at))?;
-                let index = |nth: usize| Value::Int(start.saturating_add(nth as i64));
+                calculate(Operator::Plus, start, items.len() as i64, at)?;
+                let index = |nth: usize| Value::Int(start + nth as i64);
                 let pair = |(nth, item): (_, &Value)| Value::tuple(vec![index(nth), item.clone()]);
                 items.iter().enumerate().map(pair).collect()
             }

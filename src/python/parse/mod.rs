@@ -43,6 +43,10 @@ const MAX_NESTING: u32 = 30;
 /// The maximum height of an expression's tree: `a + b + c` has three levels.
 const MAX_EXPRESSION_HEIGHT: u32 = 60;
 
+// A variable or a function takes at least two bytes, so its index fits in a `u16`. The distance to an
+// enclosing function fits in a `u8`.
+const _: () = assert!(MAX_SOURCE_BYTES / 2 < u16::MAX as usize && MAX_NESTING < u8::MAX as u32);
+
 /// The variables predefined in every process. `decided` and `proposed` are in stable storage.
 pub const PREDEFINED_VARIABLES: [&str; 7] =
     ["me", "n", "everyone", "others", "majority", "decided", "proposed"];

@@ -30,6 +30,10 @@ impl Identity {
     /// Returns a new identity, which is greater than all that this thread has returned.
     pub(crate) fn new() -> Self {
         let last = LAST_IDENTITY.with(|last| last.replace(last.get() + 1));
+        assert!(
+            !(last + 1).is_multiple_of(IDENTITIES_PER_THREAD),
+            "this thread has no identities left"
+        );
         Self(NonZeroU64::MIN.saturating_add(last))
     }
 }
