@@ -241,6 +241,60 @@ fn limit_in_a_property_gives_no_proof_and_its_cause() {
 }
 
 #[test]
+fn malformed_property_is_an_error_and_no_counterexample() {
+    for result in [
+        "processes[1].ended",
+        "[]",
+        "[True, True]",
+        "True, True, True",
+        "[(True, True)] * 129",
+        "[(True, True) for p in processes if not p.ended]",
+        "None if processes[1].ended else (True, True)",
+    ] {
+        let source = format!("{}def leads_to_x(processes):\n    return {result}\n", around("pass"));
+        let printed = explore("malformed", &source, EXHAUSTIVE, 2);
+        assert!(printed.contains("must return a pair"), "{printed}");
+        assert!(!printed.contains("Counterexample") && !printed.contains('✓'), "{printed}");
+    }
+
+    let goals = "def leads_to_x(processes):\n    return True, [False for p in processes]\n";
+    let printed = explore("malformed", &(around("pass") + goals), EXHAUSTIVE, NO_PROOF);
+    assert!(printed.contains("`all(...)`"), "{printed}");
+}
+
+#[test]
+fn selected_property_is_the_one_explained() {
+    // Both properties fail, the first one earlier or in the same step.
+    for (other, options) in
+        [("> 0", ""), ("> 0", "--timeouts 1"), ("> 1", ""), ("> 1", "--timeouts 1")]
+    {
+        let source = format!(
+            "{MODEL}seen = 0
+count = 0
+def on_start():
+    if me == 0:
+        set_timer('retry', 100)
+def on_retry():
+    send([1, 1], 'charge')
+def on_charge(sender):
+    seen += 1
+    count += 1
+def never_seen(processes):
+    return processes[1].seen {other}
+def never_twice(processes):
+    return processes[1].count > 1
+"
+        );
+        let printed = explore("selected", &source, &format!("--property never_twice {options}"), 1);
+        assert!(
+            printed.contains("“never twice” is violated") && printed.contains("count = 2"),
+            "{printed}"
+        );
+        assert!(!printed.contains("seen"), "{printed}");
+    }
+}
+
+#[test]
 fn limit_hides_neither_an_error_nor_a_violation_in_another_run() {
     for code in ["x = 1 // 0", "x = 0 ** -1", "x = 1 << -1", "set_timer('tick', 0)", "stamp(-1)"] {
         assert!(explore("errors", &around(code), EXHAUSTIVE, 1).contains("Counterexample"));

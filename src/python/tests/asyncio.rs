@@ -156,3 +156,39 @@ fn number_of_locks_in_one_statement_is_limited() {
     let body = format!("async with {}:\n    pass", ["lock"; 100].join(", "));
     assert!(format_diagnostics(&program(&body)).contains("nested too deeply"));
 }
+
+#[test]
+fn loop_over_a_deque_fails_if_another_task_has_resized_it() {
+    for (change, fails) in [
+        ("queue.append(3)", true),
+        ("queue.popleft()", true),
+        ("queue.append(queue.popleft())", true),
+        ("queue += [3]", true),
+        ("del queue[0]", true),
+        ("queue[0] = 3", false),
+        ("queue[0].append(3)", false),
+        ("queue.extend([])", false),
+        ("queue = deque()", false),
+    ] {
+        let mut process = started(&format!(
+            "queue = deque([[], []])\nis_open = False\n\
+             async def on_start():\n    for item in queue:\n        await wait_until(lambda: is_open)\n\
+             def on_change():\n    {change}\n\
+             def on_open():\n    is_open = True\n"
+        ));
+        process.react(Stimulus::Input("change".into(), None));
+        assert_eq!(process.failure(), None, "{change}");
+
+        process.react(Stimulus::Input("open".into(), None));
+        let error = process.failure().map_or_default(ToString::to_string);
+        assert_eq!(error.contains("deque has changed"), fails, "{change}: {error}");
+    }
+}
+
+#[test]
+fn earlier_changes_to_a_deque_are_no_part_of_the_state() {
+    let first = started("queue = deque([1])\ndef on_turn():\n    queue.append(queue.popleft())\n");
+    let mut second = first.clone();
+    second.react(Stimulus::Input("turn".into(), None));
+    assert_eq!(first, second);
+}

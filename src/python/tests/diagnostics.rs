@@ -169,3 +169,16 @@ fn names_of_later_features_remain_free() {
         assert_eq!(format_diagnostics(program), "", "{program}");
     }
 }
+
+#[test]
+fn class_refuses_what_is_neither_a_field_nor_a_constant() {
+    for (line, expected) in [
+        ("seed: InitVar[int] = 0", "`InitVar` is not supported"),
+        ("_: dataclasses.KW_ONLY", "`KW_ONLY` is not supported"),
+        ("ALL: ClassVar[list] = []", "holds a constant"),
+        ("LIMIT: ClassVar = 1\ndef on_start():\n    Box().LIMIT = 2", "cannot change"),
+    ] {
+        let errors = format_diagnostics(&format!("@dataclass\nclass Box:\n    {line}\n"));
+        assert!(errors.contains(expected), "{line}: {errors}");
+    }
+}

@@ -47,7 +47,12 @@ fn in_handler(body: &str) -> String {
 
 /// Code with a warning from the compiler, a part of the warning, and the code that it advises. The
 /// assertions hold in CPython.
-const COMPILER_WARNINGS: [(&str, &str, &str); 10] = [
+const COMPILER_WARNINGS: [(&str, &str, &str); 11] = [
+    (
+        "kept = 1 ; for kept in items: ; > pass",
+        "local variable",
+        "x = 1 ; for x in items: ; > pass",
+    ),
     (
         "def add(x=[]): ; > x.append(1) ; add()",
         "at each call",

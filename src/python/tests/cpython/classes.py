@@ -6,7 +6,9 @@ import math
 from collections import Counter, defaultdict, namedtuple
 from dataclasses import asdict, astuple, dataclass, field, replace
 from enum import Enum, IntEnum, StrEnum, auto, unique
-from typing import NamedTuple, Optional
+from typing import ClassVar, NamedTuple, Optional
+from typing import ClassVar as Shared
+import typing
 
 
 def initial_role():
@@ -103,6 +105,23 @@ def check_dataclasses():
     assert Ping() and Ping() == Ping() and str([Ping(), Stamp(1, 2)]) == "[Ping(), Stamp(time=1, process=2)]"
 
 
+@dataclass
+class Lease:
+    LIMIT: ClassVar[int] = 2
+    OWNER: typing.ClassVar = "nobody"
+    ROLE: "ClassVar[Role]" = Role.LEADER
+    STEP: Shared[int] = -1
+    unset: ClassVar[int]
+    renewals: int = 0
+
+
+def check_class_variables():
+    lease = Lease(3)
+    assert (lease.renewals, lease.LIMIT, Lease.LIMIT, lease.OWNER) == (3, 2, 2, "nobody")
+    assert Lease.ROLE is Role.LEADER and lease.STEP == -1
+    assert str(lease) == "Lease(renewals=3)" and asdict(lease) == {"renewals": 3}
+
+
 def check_division():
     assert [round(k / 2) for k in range(-3, 6)] == [-2, -1, 0, 0, 0, 1, 2, 2, 2]
     assert (math.ceil(3 * 5 / 4), int(-7 / 2), math.floor(7 / -2 + 1), math.ceil(4)) == (4, -3, -3, 4)
@@ -116,4 +135,5 @@ def on_start():
     check_enums()
     check_named_tuples()
     check_dataclasses()
+    check_class_variables()
     check_division()

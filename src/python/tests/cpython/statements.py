@@ -168,7 +168,52 @@ def numbers_and_strings():
 lines""".split("\n") == ["two", "lines"]
 
 
+def hidden():
+    return "top level"
+
+
+def later_bindings():
+    def read():
+        return low, (lambda: high)(), unbound_above, hidden()
+
+    def write():
+        nonlocal low
+        low = 9
+
+    def top_level_low():
+        global low
+        return low
+
+    def hidden():
+        return "local"
+
+    before = top_level_low()
+    for low, (high, *unbound_above) in [(5, (6, 7))]:
+        assert read() == (5, 6, [7], "local")
+        write()
+        assert low == 9 and top_level_low() == before
+
+
+def binding_in_an_earlier_iteration():
+    def other():
+        for high in [8]:
+            pass
+
+    for turn in range(2):
+        if turn:
+            assert low == 5 and high != 8
+        for low in [5]:
+            other()
+
+
+def parameter_hides_a_function():
+    assert (lambda hidden: hidden())(lambda: "parameter") == "parameter"
+
+
 def on_start():
+    later_bindings()
+    binding_in_an_earlier_iteration()
+    parameter_hides_a_function()
     for test in (top_level, loops, functions, lists, sets_and_dicts, numbers_and_strings):
         test()
     assert created == 3

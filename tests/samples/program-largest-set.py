@@ -1,0 +1,2 @@
+def on_start():
+    log(str(max([{1}, {2}])))
