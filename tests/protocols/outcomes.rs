@@ -54,6 +54,11 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
         Survived,
         "p1 is the new leader. p1 had reached a higher ballot, which made p4 step down.",
     ),
+    ("raft?n=3&do=40:ask.0.remove.2;60:crash.1", Blocked, "A commit needs two of two"),
+    ("raft?n=3&do=40:ask.0.remove.2;60:split.1", Blocked, "no two can reach each other"),
+    ("raft?n=3&do=40:ask.0.remove.2;60:crash.2", Survived, "commits the new command 901"),
+    ("raft?n=2&do=24:ask.0.remove.0;30:crash.0", Survived, "commits the new command 901"),
+    ("raft?n=4&members=3&do=60:ask.0.add.3;100:crash.2;crash.3", Blocked, "three of four"),
     ("raft?spread=0&do=crash.4", Stalled, "The votes split"),
     (
         "commit?n=3&do=crash.1;5:crash.0",

@@ -437,7 +437,8 @@ pub trait ProtocolText: Protocol {
 
     // Outcomes
 
-    /// Returns what the protocol's users wait for. The state is that of any step of the scenario.
+    /// Returns what the protocol's users wait for. Only the quorum of a log depends on the step of the
+    /// state.
     fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
         Goal::default()
     }

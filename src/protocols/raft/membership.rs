@@ -7,8 +7,10 @@
 //! second (C_new), the new servers decide alone.
 
 use super::messages::{EntryPayload, Reason, ServerOutput};
-use super::process::Server;
-use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet};
+use super::process::{Server, possible_voters};
+use bivalent_engine::check::majority;
+use bivalent_engine::run::Quorum;
+use bivalent_engine::sim::{Context, Effects, GlobalState, ProcessId, ProcessSet};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum MembershipChange {
@@ -59,6 +61,38 @@ impl Membership {
             },
             MembershipChange::LeaveJoint => Self { old: None, ..self },
         }
+    }
+}
+
+/// Returns the majority that any progress needs now. Returns `None` if there is no single one:
+/// during joint consensus, or while servers with different configurations can be elected.
+pub fn current_quorum(all: &dyn GlobalState<Server>) -> Option<Quorum> {
+    let members = deciding_members(all)?;
+    let servers = match members.old {
+        None => members.current,
+        // Joint consensus needs two majorities, so one that is missing is the obstacle.
+        Some(old) => {
+            let running = all.running().collect();
+            [members.current, old].into_iter().find(|it| !has_majority(*it, running))?
+        }
+    };
+    Some(Quorum { servers, size: majority(servers.len()) })
+}
+
+/// Returns the configuration of the servers that can be elected, if they agree. If none can, returns
+/// that of the running server with the most up-to-date log.
+fn deciding_members(all: &dyn GlobalState<Server>) -> Option<Membership> {
+    let members = |p: ProcessId| all.state_of(p).process.members(all.processes());
+    let first = members(ProcessId(0));
+    if all.ids().all(|p| members(p) == first) {
+        return Some(first);
+    }
+
+    let can_win = |p: &ProcessId| members(*p).is_quorum(possible_voters(all, *p));
+    let mut of_winners = all.running().filter(can_win).map(members);
+    match of_winners.next() {
+        Some(one) => of_winners.all(|other| other == one).then_some(one),
+        None => all.running().max_by_key(|p| all.state_of(*p).process.disk.log.last()).map(members),
     }
 }
 

@@ -5,7 +5,7 @@ use super::durability::{Durability, EntryRange, durability_ranges};
 use super::explanation;
 use super::initial_logs::explain_impossible_election;
 use super::log;
-use super::membership::MembershipChange;
+use super::membership::{self, MembershipChange};
 use super::messages::{
     AppendResult, Disk, Entry, EntryPayload, Input, LogPosition, Message, Reason, ServerOutput,
     Timer,
@@ -531,15 +531,10 @@ impl ProtocolText for Raft {
         matches!(message, Message::AppendEntries { .. })
     }
 
-    fn goal(&self, scenario: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
+    fn goal(&self, _: &Scenario, all: &dyn GlobalState<Self::Process>) -> Goal {
         let goal = Goal::new(Purpose::Log).with_request("command").changing_leader_after(2);
-        let goal = Goal { calming_flag: Some(super::settings::PRE_VOTE.name), ..goal };
-        let members = super::settings::server_config(&scenario.settings).initial_members;
-        // A change of membership changes the quorums.
-        match scenario.count_requests(&["add", "remove", "replace"]) {
-            0 => goal.with_majority(members.min(scenario.processes)),
-            _ => goal,
-        }
+        let quorum = membership::current_quorum(all);
+        Goal { calming_flag: Some(super::settings::PRE_VOTE.name), quorum, ..goal }
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

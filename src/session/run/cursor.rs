@@ -73,10 +73,11 @@ impl Cursor {
         let mut scenario = run.scenario().clone();
         let Scenario { seed, processes, random_fault_count, crashes, .. } = scenario;
         let faults = random_faults(seed, processes, random_fault_count, crashes.recovery);
+        let state = run.machine().nearest_state(step).clone();
         let mut cursor = Self {
-            state: run.machine().nearest_state(step).clone(),
+            goal: state.protocol().goal(&scenario, state.engine()),
+            state,
             scenario: Arc::new(scenario.clone()),
-            goal: run.goal(),
             effects: Effects::default(),
             random_faults: Arc::new(faults),
         };
@@ -156,6 +157,10 @@ impl Cursor {
             _ => {}
         });
         self.effects = effects;
+        // The members of a log can change, and its quorum with them.
+        if self.goal.purpose == Purpose::Log {
+            self.goal = protocol.goal(&self.scenario, self.engine());
+        }
         self.step() == step
     }
 

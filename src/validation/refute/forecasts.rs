@@ -4,7 +4,6 @@
 use super::narration::Facts;
 use super::outcomes::open;
 use super::{FalseClaim, sentences};
-use bivalent_engine::run::Goal;
 use bivalent_session::{Link, OpenRun};
 use bivalent_wire::words::Language::{Chinese, English};
 use bivalent_wire::{Outcome, OutcomeKind, Story};
@@ -16,9 +15,9 @@ pub(super) const CONDITION: &str = "If the run goes on";
 const REASONS: &str = "In that run:";
 
 /// Checks the forecast of a story, and the outcome's sentence. The run is at the story's last step.
-pub fn check(run: &mut OpenRun, story: &Story, goal: Goal) -> Result<(), FalseClaim> {
+pub fn check(run: &mut OpenRun, story: &Story) -> Result<(), FalseClaim> {
     if let Some(forecast) = &story.forecast {
-        check_comes_true(forecast, goal)?;
+        check_comes_true(forecast)?;
     }
 
     let view = run.view(English);
@@ -50,6 +49,7 @@ pub fn check(run: &mut OpenRun, story: &Story, goal: Goal) -> Result<(), FalseCl
     if outcome.step < view.step || outcome.kind == OutcomeKind::Violated {
         return Ok(());
     }
+    let goal = run.goal();
     let facts = Facts { run, view: &view, goal, answer: None, has_added_request: None };
     match facts.read(&stated_facts(&text)).false_claim {
         Some(rest) => fail(&format!("`{rest}` has not happened")),
@@ -63,7 +63,7 @@ fn stated_facts(text: &str) -> String {
     text.split_inclusive(". ").filter(|sentence| !sentence.starts_with(CONDITION)).collect()
 }
 
-fn check_comes_true(forecast: &Outcome, goal: Goal) -> Result<(), FalseClaim> {
+fn check_comes_true(forecast: &Outcome) -> Result<(), FalseClaim> {
     let text = forecast.text(English);
     let fail = |flaw: String| {
         Err(FalseClaim { claim: "a forecast", description: format!("{flaw}: {text}") })
@@ -80,6 +80,7 @@ fn check_comes_true(forecast: &Outcome, goal: Goal) -> Result<(), FalseClaim> {
         return Ok(());
     }
     let view = run.view_without_outcome(English);
+    let goal = run.goal();
     let facts = Facts { run: &run, view: &view, goal, answer: None, has_added_request: None };
     match facts.read(&text).false_claim {
         Some(rest) => fail(format!("its link differs at `{rest}`")),

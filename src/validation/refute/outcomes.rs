@@ -94,7 +94,6 @@ fn check_story_up_to(
     let mut matched = BTreeSet::new();
     let told = story(scenario.clone(), end, English).ok();
     let Some((told, mut run)) = told.zip(open(scenario.clone())) else { return Ok(matched) };
-    let goal = run.goal();
     let horizon = run.outcomes().outcome_claims().map_or(0, |claims| claims.story_horizon);
     extend_log(&mut run, horizon.max(told.end));
 
@@ -112,6 +111,7 @@ fn check_story_up_to(
         let is_violated = view.script.violation.as_ref().is_some_and(|it| it.step <= told.end);
         let checked = if is_violated { assumption_in(text) } else { text };
 
+        let goal = run.goal();
         let facts = Facts { run, view: &view, goal, answer: None, has_added_request: None };
         let reading = facts.read(checked);
         matched.extend(reading.matched);
@@ -122,7 +122,7 @@ fn check_story_up_to(
     }
 
     run.seek(told.end);
-    forecasts::check(&mut run, &told, goal)?;
+    forecasts::check(&mut run, &told)?;
     Ok(matched)
 }
 
