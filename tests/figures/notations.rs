@@ -78,6 +78,18 @@ fn every_kind_of_line_may_stand_above_or_below_a_table() {
 }
 
 #[test]
+fn no_break_spaces_read_like_plain_ones() {
+    let lines = "view: network, diagram\nother captions: generated\npoint at 2: Here\n\
+                 what if: Q\n  after: 2\n  do: crash.0; crash.1\n";
+    let words = "\"ballot 2\": Two\nC receives accept: Three\n";
+    for text in [format!("#v1/commit?n=3&at=8\n{lines}"), format!("{lines}{words}{TABLE}")] {
+        let expected = resolve(&text).expect(&text);
+        assert_eq!(resolve(&text.replace(' ', "\u{a0}")).as_ref(), Ok(&expected), "{text}");
+        assert_eq!(resolve(&text.replacen("  ", "\u{202f}\u{202f}", 1)), Ok(expected), "{text}");
+    }
+}
+
+#[test]
 fn errors_name_the_line_of_the_block() {
     for (text, line, words) in [
         (format!("title: T\nview: gird\n{TABLE}"), 2, "gird"),

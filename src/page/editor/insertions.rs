@@ -1,7 +1,8 @@
 //! The lines that the editor's buttons add to a text.
 
 use bivalent_wire::link::block::{
-    POINT_AT, Subject, is_bare_program, leading_settings, starts_function, starts_program,
+    POINT_AT, Subject, is_bare_program, leading_settings, plain_key, starts_function,
+    starts_program,
 };
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
@@ -58,9 +59,7 @@ fn what_ifs(text: &str) -> Vec<Range<usize>> {
         let is_indented = line.starts_with([' ', '\t']);
         match all.last_mut() {
             Some(last) if is_indented && last.end == start => last.end = end,
-            _ if line.trim().to_lowercase().replace('-', " ").starts_with(WHAT_IF) => {
-                all.push(start..end)
-            }
+            _ if plain_key(line.trim()).starts_with(WHAT_IF) => all.push(start..end),
             _ => {}
         }
     }

@@ -24,7 +24,7 @@ pub use bare::{FixComment, Subject, first_comment, is_bare_program, starts_funct
 pub use parse::{own_keys, unknown_setting};
 pub use pending::{CaptionLine, FieldLine, Pending, ProgramLine, ProgramSource, StepName};
 pub use settings::{
-    is_key, is_numbered, is_setting, key_and_value, leading_settings, mark_items,
+    is_key, is_numbered, is_setting, key_and_value, leading_settings, mark_items, plain_key,
     starts_with_settings,
 };
 pub use write::{fenced, what_if_lines};

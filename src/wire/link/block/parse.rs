@@ -1,5 +1,6 @@
 //! Reads a block.
 
+use super::settings::{indentation, plain_key};
 use super::{
     AFTER, Block, BlockError, BlockLines, COMPARE, CaptionLine, END, FieldLine, KEEP_CAPTIONS,
     LISTS, POINT_AT, ProgramLine, ProgramSource, SEPARATORS, StepName, TRACE, WHAT_IF,
@@ -80,9 +81,11 @@ impl Block {
         let start = all.iter().position(|line| starts_trace(line) || starts_program(line));
         let (head, tail) = all.split_at(start.unwrap_or(all.len()));
         let tail_line = head.len() + 1;
-        let lines = (1..).zip(head).map(|(number, line)| {
-            let indent = line.len() - line.trim_start().len();
-            Line { number, indent, text: line.trim(), language }
+        let lines = (1..).zip(head).map(|(number, line)| Line {
+            number,
+            indent: indentation(line),
+            text: line.trim(),
+            language,
         });
         let is_in_panel = lines_of_panels(text);
         let is_run = |line: &Line<'_>| match line.link() {
@@ -145,7 +148,7 @@ impl Block {
             }
             let (written, value) = line.item()?;
             let key = written.to_ascii_lowercase();
-            if key.replace('-', " ") == WHAT_IF {
+            if plain_key(&key) == WHAT_IF {
                 let own = rest.iter().take_while(|next| next.indent > line.indent).count();
                 seen.extend((!value.is_empty()).then(|| (value.to_owned(), line.number)));
                 self.add_what_if(line, value, &rest[..own])?;
@@ -162,7 +165,7 @@ impl Block {
                     self.set_field(line, &key, value)?
                 }
                 None if key == END => self.add_caption(line, StepName::Last, value)?,
-                None if (key.as_str(), value) == KEEP_CAPTIONS => {
+                None if (plain_key(&key).as_str(), value) == KEEP_CAPTIONS => {
                     self.pending.keeps_generated_captions = true;
                 }
                 None if key == RUN => self.request_search(line, value)?,
@@ -411,8 +414,10 @@ fn is_word(text: &str) -> bool {
 
 /// Returns the rest of a trimmed line that starts with the words `point at`.
 pub(super) fn after_point_at(line: &str) -> Option<&str> {
-    let (start, rest) = line.split_at_checked(POINT_AT.len())?;
-    let is_point = start.eq_ignore_ascii_case(POINT_AT) && rest.starts_with([' ', ':', '：']);
+    let (end, next) = line.char_indices().nth(POINT_AT.len())?;
+    let (start, rest) = line.split_at(end);
+    let is_point = start.replace(char::is_whitespace, " ").eq_ignore_ascii_case(POINT_AT)
+        && (next.is_whitespace() || matches!(next, ':' | '：'));
     is_point.then(|| rest.trim_start())
 }
 

@@ -12,11 +12,22 @@ pub fn key_and_value(line: &str) -> Option<(&str, &str)> {
     line.split_once([':', '：']).map(|(key, value)| (key.trim(), value.trim()))
 }
 
+/// Returns a key as it is compared with those of several words: in lower case, and with plain spaces
+/// in place of hyphens and of the no-break spaces that web pages have.
+pub fn plain_key(key: &str) -> String {
+    key.to_ascii_lowercase().replace(|c: char| c == '-' || c.is_whitespace(), " ")
+}
+
+/// Returns the number of spaces, of any kind, with which a line begins.
+pub(super) fn indentation(line: &str) -> usize {
+    line.chars().take_while(|c| c.is_whitespace()).count()
+}
+
 /// True for a line whose key means the same in every block, for a note at an event, and for a caption
 /// in quotation marks.
 pub fn is_setting(line: &str) -> bool {
     let Some((key, value)) = key_and_value(line) else { return false };
-    match key.to_ascii_lowercase().replace('-', " ").as_str() {
+    match plain_key(key).as_str() {
         // A history may label its axis with this word.
         "time" => ["across", "down"].iter().any(|it| value.eq_ignore_ascii_case(it)),
         key => is_key(key) || after_point_at(key).is_some() || quoted_item(line.trim()).is_some(),
@@ -42,7 +53,7 @@ pub fn mark_items(
 ) -> impl Iterator<Item = (&str, bool)> {
     let mut what_if_indent = None;
     text.split_inclusive('\n').map(move |line| {
-        let indent = line.len() - line.trim_start().len();
+        let indent = indentation(line);
         if line.trim().is_empty() {
             return (line, false);
         }
@@ -51,7 +62,7 @@ pub fn mark_items(
         }
 
         let key = key_and_value(line).unwrap_or_default().0;
-        what_if_indent = key.replace('-', " ").eq_ignore_ascii_case(WHAT_IF).then_some(indent);
+        what_if_indent = (plain_key(key) == WHAT_IF).then_some(indent);
         (line, is_item(line))
     })
 }
