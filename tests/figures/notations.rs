@@ -115,8 +115,7 @@ fn warned_lines(text: &str) -> Vec<usize> {
 
 #[test]
 fn an_unknown_setting_above_the_first_row_gets_a_warning() {
-    // Directly above a table, the line could be an acceptor.
-    for notation in [&format!("\n{TABLE}"), HISTORY, LOG] {
+    for notation in [TABLE, HISTORY, LOG] {
         assert_eq!(warned_lines(&format!("titel: T\n{notation}")), [1]);
         assert_eq!(warned_lines(&format!("title: T\n\nveiw: grid\nseed: 3\n{notation}")), [3, 4]);
         assert_eq!(warned_lines(&format!("title: T\nNote: it is prose\n{notation}")), [0; 0]);
@@ -130,7 +129,6 @@ fn lines_that_a_notation_reads_get_no_warning() {
         "a:\nb: p1 a1X\nc: p1\n".to_owned(),
         "ann: W(x)1\nbob: R(x)1\n".to_owned(),
         format!("bug: none\n{TABLE}"),
-        format!("{TABLE}answer: only X\n"),
         format!("init: x = 0\n{HISTORY}"),
         format!("initially: 0\n{HISTORY}"),
         format!("default: x = 5\n{HISTORY}"),

@@ -221,59 +221,108 @@ fn idle_row_is_an_acceptor_or_an_error_that_says_how_to_mark_it() {
     }
 }
 
-/// The role of a line at the edge of a table.
+/// The meaning of a line without entries.
 #[derive(Clone, Copy, PartialEq)]
 enum Role {
-    /// It looks like an idle row, wherever it stands.
+    /// It has the form of a row, so it is refused whatever the result is.
+    Row,
+    /// It is refused if further acceptors would change the result.
     Doubtful,
-    /// It is doubtful only if it touches the table.
-    DoubtfulIfAdjacent,
     Heading,
 }
 
-#[test]
-fn label_at_the_edge_is_an_error_unless_it_cannot_be_an_acceptor() {
-    use Role::{Doubtful, DoubtfulIfAdjacent, Heading};
-    for (label, beside_names, beside_series) in [
-        ("west1:", Doubtful, Doubtful),
-        ("Q:", Doubtful, Doubtful),
-        ("S7:", Doubtful, Doubtful),
-        ("Given:", Doubtful, Doubtful),
-        ("情况如下：", Doubtful, Doubtful),
-        ("Athens: none", Doubtful, Doubtful),
-        ("New York: (nothing yet)", Doubtful, Doubtful),
-        ("Athens", DoubtfulIfAdjacent, DoubtfulIfAdjacent),
-        ("Hint: count the votes", DoubtfulIfAdjacent, DoubtfulIfAdjacent),
-        ("St. Louis: p1", DoubtfulIfAdjacent, DoubtfulIfAdjacent),
-        ("Case 2:", Doubtful, Heading),
-        ("The second run", DoubtfulIfAdjacent, Heading),
-        ("Consider the following execution:", DoubtfulIfAdjacent, Heading),
-    ] {
-        for (names, role) in [
-            (["Ann", "Bob", "Cy"], beside_names),
-            (["S1", "S2", "S3"], beside_series),
-            (["A", "B", "C"], beside_series),
-        ] {
-            let rows = names.map(|name| format!("{name}: p1 a1X"));
-            let (single, double) = (rows.join("\n"), rows.join("\n\n"));
-            for (table, line, is_adjacent) in [
-                (format!("{label}\n{single}"), 1, true),
-                (format!("{single}\n{label}"), 4, true),
-                (format!("{label}\n\n{double}"), 1, true),
-                (format!("{double}\n\n{label}"), 7, true),
-                (format!("{label}\n\n{single}"), 1, false),
-                (format!("{single}\n\n{label}"), 5, false),
-                (format!("{single}\n---\nThe others follow.\n{label}"), 6, false),
-            ] {
-                if role == Heading || role == DoubtfulIfAdjacent && !is_adjacent {
-                    assert_eq!(acceptors(&table), names, "{table}");
-                    continue;
-                }
+/// Checks a line beside three rows. `place` joins the line with them.
+fn assert_role(label: &str, names: [&str; 3], place: fn(&str, &str) -> String, role: Role) {
+    // Two votes are a majority only of three. One vote is none, however many acceptors there are.
+    for (entries, is_decisive) in [(["p1 a1X", "p1 a1X", "p1"], true), (["p1"; 3], false)] {
+        let rows = [0, 1, 2].map(|p| format!("{}: {}", names[p], entries[p])).join("\n");
+        let table = place(label, &rows);
+        if role == Role::Heading || role == Role::Doubtful && !is_decisive {
+            assert_eq!(acceptors(&table), names, "{table}");
+            continue;
+        }
 
-                let why = error(&table);
-                assert!(why.starts_with(&format!("line {line}:")) && why.contains("`#`"), "{why}");
-                assert_eq!(acceptors(&table.replace(label, &format!("# {label}"))), names);
-            }
+        let line = 1 + table.lines().position(|line| line == label).expect("it has the label");
+        let why = error(&table);
+        assert!(why.starts_with(&format!("line {line}:")) && why.contains("`#`"), "{why}");
+        assert_eq!(acceptors(&place(&format!("#{label}"), &rows)), names, "{table}");
+    }
+}
+
+const FREE_NAMES: [&str; 3] = ["Ann", "Bob", "Cy"];
+const SERIES: [&str; 3] = ["S1", "S2", "S3"];
+const SPACED_SERIES: [&str; 3] = ["Server 1", "Server 2", "Server 3"];
+const LETTERS: [&str; 3] = ["A", "B", "C"];
+
+#[test]
+fn line_above_a_table_is_a_heading_unless_it_is_named_like_the_rows() {
+    use Role::{Doubtful, Heading, Row};
+    for (label, roles) in [
+        ("Figure 2:", [Heading; 4]),
+        ("Consider this run:", [Heading; 4]),
+        ("Question 3: what is chosen?", [Heading; 4]),
+        ("The second run", [Heading; 4]),
+        ("| Name | |\n|---|---|", [Heading; 4]),
+        ("Athens:", [Row, Heading, Heading, Heading]),
+        ("情况如下：", [Row, Heading, Heading, Heading]),
+        ("New York: (nothing yet)", [Row, Heading, Heading, Heading]),
+        ("Athens: none", [Doubtful, Heading, Heading, Heading]),
+        ("Q:", [Row, Heading, Heading, Row]),
+        ("west1:", [Row; 4]),
+        ("Server 7:", [Heading, Heading, Row, Heading]),
+        ("S7, S8:", [Heading, Doubtful, Heading, Heading]),
+        ("S7, S8: -", [Row; 4]),
+        ("St. Louis: p1", [Row; 4]),
+    ] {
+        for (names, role) in [FREE_NAMES, SERIES, SPACED_SERIES, LETTERS].into_iter().zip(roles) {
+            assert_role(label, names, |label, rows| format!("{label}\n{rows}"), role);
+        }
+    }
+}
+
+#[test]
+fn line_below_a_table_is_refused_if_it_could_change_the_result() {
+    use Role::{Doubtful, Heading, Row};
+    for (label, names, role) in [
+        ("S4, S5: -", SERIES, Row),
+        ("S7:", SERIES, Row),
+        ("Server 4:", SERIES, Doubtful),
+        ("Servers 4 to 7: no messages", SERIES, Doubtful),
+        ("S4 and S5 are down.", SERIES, Doubtful),
+        ("Answer: only X", SERIES, Doubtful),
+        ("S1 is slow.", SERIES, Heading),
+        ("Is X chosen?", LETTERS, Heading),
+        ("Nothing reaches D or E.", LETTERS, Doubtful),
+        ("Di:", FREE_NAMES, Row),
+        ("Athens", FREE_NAMES, Doubtful),
+        ("Athens: none", FREE_NAMES, Doubtful),
+    ] {
+        assert_role(label, names, |label, rows| format!("{rows}\n{label}"), role);
+        assert_role(label, names, |label, rows| format!("{rows}\n\n---\n{label}"), role);
+    }
+
+    // Three votes of three survive one more acceptor, but a range may name any number.
+    let unanimous = "S1: p1 a1X / S2: p1 a1X / S3: p1 a1X";
+    assert_eq!(acceptors(&format!("{unanimous} / Answer: only X")), SERIES);
+    assert!(error(&format!("{unanimous} / S4-S7: idle")).contains("`S4-S7`"));
+    assert!(error("S1: p1 a1X / Phase 2: / S2: p1 a1X / S3: p1").contains("`Phase 2`"));
+}
+
+#[test]
+fn row_of_several_acceptors_is_refused() {
+    for (names, list) in [
+        (SERIES, "S4 and S5"),
+        (SERIES, "S4-S5"),
+        (SERIES, "S4 5"),
+        (SPACED_SERIES, "Server 4-5"),
+        (LETTERS, "D E"),
+        (FREE_NAMES, "Di and Ed"),
+        (FREE_NAMES, "丁和戊"),
+    ] {
+        for entries in ["down", "-", "p1"] {
+            let rows = names.map(|name| format!("{name}: p1 / ")).concat();
+            let why = error(&format!("{rows}{list}: {entries}"));
+            assert!(why.starts_with("line 4: expected a line of its own"), "{list}: {why}");
         }
     }
 }
@@ -283,6 +332,7 @@ fn only_the_next_or_previous_name_continues_a_series() {
     let series = [
         ["S1", "S2", "S3", "S4", "S5"],
         ["A", "B", "C", "D", "E"],
+        ["dc1-n1", "dc1-n2", "dc1-n3", "dc1-n4", "dc1-n5"],
         ["node08", "node09", "node10", "node11", "node12"],
         ["Server 1", "Server 2", "Server 3", "Server 4", "Server 5"],
     ];
@@ -311,7 +361,7 @@ fn one_error_lists_all_doubtful_lines() {
     let expected = "line 1: `veiw` is a misspelt setting: write `view`. \
         `Given` (line 2), `west1` (line 6) and `west2` (line 7) may be idle acceptors or headings.";
     assert!(why.starts_with(expected), "{why}");
-    assert!(error("title: T / veiw: grid / A: p1").contains("misspelt setting"));
+    assert!(error("title: T / A: p1 / veiw: grid").contains("misspelt setting"));
 }
 
 #[test]
@@ -323,19 +373,6 @@ fn remark_can_confirm_its_entry() {
     for remark in ["(not chosen)", "(ok?)", "(ok) (in flight)"] {
         let why = error(&format!("S1: p1 a1X / S2: p1 a1X {remark} / S3:"));
         assert!(why.contains("would change the result"), "{why}");
-    }
-}
-
-#[test]
-fn heading_of_a_table_is_no_acceptor() {
-    for heading in ["Acceptors:", "Question 3:", "状态：", "| Name | | / |---|---|"] {
-        for rows in ["Ann: - / Bob: p1 a1X / Cy: p1", "Ann: / Bob: / Cy: p1"] {
-            let table = format!("{heading} / {rows}");
-            assert_eq!(acceptors(&table), ["Ann", "Bob", "Cy"], "{table}");
-        }
-        assert!(
-            error(&format!("{heading} / Given: / Bob: p1 a1X / Cy: p1 a1X")).contains("`Given`")
-        );
     }
 }
 

@@ -1,6 +1,9 @@
-//! Words the error for the lines that may or may not be rows of a table.
+//! Refuses the lines that may or may not be rows of a table, if that matters.
 
-use super::{BUG, TableError};
+use super::answer::Answer;
+use super::names::{is_name, is_single_name};
+use super::rows::Rows;
+use super::{BUG, MAX_ACCEPTORS, TableError, syntax};
 use bivalent_python::similar_name;
 use bivalent_wire::link::block::own_keys;
 use bivalent_wire::notation::MAX_NAME_CHARS;
@@ -13,29 +16,47 @@ pub struct Doubt<'a> {
     pub line: usize,
     pub label: &'a str,
     /// True if text follows the label, as it does in a setting.
-    pub has_value: bool,
+    pub has_text: bool,
+    /// True if the line has the very form of a row. To drop it would be wrong whatever the result is.
+    pub is_row: bool,
 }
 
 impl Doubt<'_> {
     /// Returns the setting of which the label is a misspelling.
     fn setting(&self) -> Option<&'static str> {
         let setting = similar_name(self.label, own_keys().chain([BUG]))?;
-        let looks_like_setting = self.has_value && self.label.starts_with(char::is_lowercase);
+        let looks_like_setting = self.has_text && self.label.starts_with(char::is_lowercase);
         (looks_like_setting && setting != self.label).then_some(setting)
     }
 }
 
-/// True if an acceptor can have this name.
-pub fn is_name(text: &str) -> bool {
-    text.chars().count() <= MAX_NAME_CHARS
-        && text.chars().all(|c| c.is_alphanumeric() || " _-".contains(c))
+/// Fails with one error for all doubts, if any is a row or a misspelt setting, or if the result
+/// changes when they are read as acceptors. `plain` is the normalized text.
+pub fn check(plain: &str, rows: &Rows<'_>) -> Result<(), TableError> {
+    let Rows { acceptors, doubts } = rows;
+    if doubts.is_empty() {
+        return Ok(());
+    }
+    let room = (MAX_ACCEPTORS as usize).saturating_sub(acceptors.len());
+    if room == 0 || doubts.iter().any(|doubt| doubt.is_row || doubt.setting().is_some()) {
+        return Err(refusal(doubts));
+    }
+
+    let written = Answer::of(syntax::parse(plain, acceptors, 0)?);
+    let has_count = doubts.iter().all(|doubt| is_single_name(doubt.label));
+    let most = if has_count { doubts.len().min(room) } else { room };
+    for idle in 1..=most {
+        if Answer::of(syntax::parse(plain, acceptors, idle)?) != written {
+            return Err(refusal(doubts));
+        }
+    }
+    Ok(())
 }
 
-/// Fails with one error for all doubts, at the line of the first.
-pub fn check(doubts: &[Doubt<'_>]) -> Result<(), TableError> {
-    let Some(first) = doubts.first() else { return Ok(()) };
-
-    Err(TableError::new(first.line, |language| {
+/// Returns the error for some doubts, at the line of the first.
+fn refusal(doubts: &[Doubt<'_>]) -> TableError {
+    let first = &doubts[0];
+    TableError::new(first.line, |language| {
         let quoted = |doubt: &Doubt| {
             let (line, label) = (doubt.line, clip(doubt.label));
             match line == first.line {
@@ -60,7 +81,7 @@ pub fn check(doubts: &[Doubt<'_>]) -> Result<(), TableError> {
             sentences.push(acceptor_or_heading(&labels, &which, language));
         }
         sentences.join(&say!(language, ". ", "。"))
-    }))
+    })
 }
 
 /// Says how to resolve some labels, which `which` lists.
@@ -70,8 +91,8 @@ fn acceptor_or_heading(labels: &[&Doubt<'_>], which: &str, language: Language) -
         true => say!(language, "write `{name}: -`", "请写成 `{name}: -`"),
         false => say!(
             language,
-            "use a name of at most {MAX_NAME_CHARS} letters, digits, spaces and hyphens, and a dash if it has no entries",
-            "名字只能由字母、数字、空格和连字符组成，最多 {MAX_NAME_CHARS} 个字符，没有表项时写一个短横线"
+            "use a line of its own, a name of at most {MAX_NAME_CHARS} letters, digits, spaces and hyphens, and a dash if it has no entries",
+            "请让它单独占一行，名字只能由字母、数字、空格和连字符组成，最多 {MAX_NAME_CHARS} 个字符，没有表项时写一个短横线"
         ),
     };
 

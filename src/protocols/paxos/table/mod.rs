@@ -9,7 +9,9 @@
 //! The table leaves out the proposers' steps. `replay` supplies them and runs the real protocol,
 //! which thus decides whether an entry is possible. `refusal` only words the reason.
 
+mod answer;
 mod doubts;
+mod names;
 mod promises;
 mod refusal;
 mod remarks;
@@ -134,7 +136,11 @@ pub fn is_row(line: &str) -> bool {
 /// Returns an error that names the first entry that is malformed or that Paxos forbids, and an
 /// injected bug that would allow it.
 pub fn read(text: &str) -> Result<Scenario, TableError> {
-    let written = syntax::parse(text)?;
+    let plain = notation::normalize(text);
+    let rows = rows::read(text, &plain)?;
+    doubts::check(&plain, &rows)?;
+
+    let written = syntax::parse(&plain, &rows.acceptors, 0)?;
     let table = promises::infer(written.clone())?;
     if text.len() > notation::MAX_BYTES || table.names.is_empty() {
         let found = format!("{} KiB", text.len().div_ceil(1024));

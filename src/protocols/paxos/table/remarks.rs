@@ -2,22 +2,9 @@
 //!
 //! A remark such as `(in flight)` may say that its entry has not happened.
 
-use super::super::outlook;
-use super::replay::TableRun;
-use super::{Event, Table, TableError, promises};
-use bivalent_engine::check::Value;
+use super::answer::Answer;
+use super::{Table, TableError};
 use bivalent_wire::say;
-use bivalent_wire::words::Language;
-use std::collections::BTreeSet;
-
-/// The conclusion of a table about its values.
-#[derive(PartialEq)]
-enum Answer {
-    Chosen(BTreeSet<Value>),
-    /// The values that can still be chosen, as the summary lists them.
-    Open(Option<String>),
-    Forbidden,
-}
 
 /// Fails if the answer changes without an entry that has a remark, or without all up to it.
 pub fn check(table: &Table) -> Result<(), TableError> {
@@ -50,23 +37,5 @@ fn answer_without(table: &Table, left_out: &[usize]) -> Answer {
     for index in left_out.iter().rev() {
         table.entries.remove(*index);
     }
-    let Ok(table) = promises::infer(table) else { return Answer::Forbidden };
-    let replay = TableRun::of(&table, table.bug);
-    if !replay.is_complete() {
-        return Answer::Forbidden;
-    }
-
-    let mut chosen = BTreeSet::new();
-    for (&ballot, &value) in &replay.proposed {
-        let is_vote = |event| matches!(event, Event::Accept(of, _) if of == ballot);
-        if table.granting(is_vote) >= replay.majority() {
-            chosen.insert(value);
-        }
-    }
-    if !chosen.is_empty() {
-        return Answer::Chosen(chosen);
-    }
-
-    let summary = outlook::summary(&replay.engine, None, Language::English);
-    Answer::Open(summary.and_then(|summary| summary.parts.into_iter().next()?.answer))
+    Answer::of(table)
 }

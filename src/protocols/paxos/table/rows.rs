@@ -1,33 +1,26 @@
 //! Tells the rows of a table from the text around it.
 //!
-//! A line without entries at the edge of a table can be an idle acceptor or a heading, and the size
-//! of a majority depends on which. So it is an error, except in the cases that `docs/traces.md` names.
+//! A line without entries can be an idle acceptor or a heading, and the size of a majority depends
+//! on which. `docs/traces.md` has the rules. A line that they do not settle becomes a [`Doubt`].
 
-use super::doubts::{self, Doubt, is_name};
-use super::syntax::{is_entry, is_vote};
+use super::doubts::Doubt;
+use super::names::{RowNames, is_name, mentions, next_in_series, place_in_series};
+use super::syntax::is_entry;
 use super::{BUG, TableError};
-use bivalent_wire::notation::{self, Row, SyntaxError, stem};
+use bivalent_wire::notation::{self, Row, Scanner, SyntaxError};
 use bivalent_wire::phrase;
-use bivalent_wire::words::clip;
+use bivalent_wire::words::{Phrase, clip};
 use std::collections::BTreeSet;
 
-/// The labels that name no acceptor.
-const HEADINGS: &str = "acceptors answer nodes note processes replicas scenario servers state time \
-    votes 接受者 服务器 节点 进程 状态 时间 答案 注";
-/// The labels that name no acceptor, even with a number.
-const NUMBERED_HEADINGS: &str = "example exercise problem question table 例 题 问题 表";
-/// The beginnings of the words by which a row may say that it has no entries.
-const IDLE_WORDS: [&str; 10] =
-    ["(", "no", "idle", "empty", "offline", "n/a", "无", "空", "没", "未"];
+const ONE_LINE: Phrase = phrase!("only one line for each process", "每个进程只占一行");
+const OWN_LINE: Phrase = phrase!("a line of its own for each acceptor", "每个接受者单独一行");
 
 /// The meaning of a line.
 #[derive(Clone, Copy)]
 enum Line<'a> {
     Acceptor(Row<'a>),
-    /// A name without entries, with its row unless it lacks its colon or has illegal characters.
-    Label(&'a str, Option<Row<'a>>),
-    Heading,
-    Prose,
+    Label(Label<'a>),
+    Prose(&'a str),
     /// The beginning or end of a block of code.
     Fence,
     Blank,
@@ -37,49 +30,58 @@ enum Line<'a> {
     Skipped,
 }
 
-/// Returns a row for each acceptor. `plain` is what [`notation::normalize`] has made of `text`.
-pub fn read<'a>(text: &str, plain: &'a str) -> Result<Vec<Row<'a>>, TableError> {
-    let mut lines = classify(text, plain);
+/// A line that begins like a row, but is not certain to be one.
+#[derive(Clone, Copy)]
+struct Label<'a> {
+    name: &'a str,
+    /// The text after the name.
+    rest: Scanner<'a>,
+    /// The row, unless the name lacks its colon or has illegal characters.
+    row: Option<Row<'a>>,
+}
+
+/// The rows of the acceptors, and the lines that may be further ones.
+#[derive(Default)]
+pub struct Rows<'a> {
+    pub acceptors: Vec<Row<'a>>,
+    pub doubts: Vec<Doubt<'a>>,
+}
+
+/// Finds the rows. `plain` is what [`notation::normalize`] has made of `text`.
+pub fn read<'a>(text: &str, plain: &'a str) -> Result<Rows<'a>, TableError> {
+    let similar = notation::process_lines(plain, is_entry);
+    let busy = similar.iter().filter(|row| row.begins_with(is_entry));
+    let names = RowNames::new(busy.map(|row| row.name).collect());
+    let mut lines = classify(text, plain, &similar, &names);
     continue_series(&mut lines);
-    adopt_labels_below_heading(&mut lines);
+
     let is_acceptor = |line: &Line| matches!(line, Line::Acceptor(_));
     let (Some(first), Some(last)) =
         (lines.iter().position(is_acceptor), lines.iter().rposition(is_acceptor))
     else {
-        return Ok(Vec::new());
+        return Ok(Rows::default());
     };
-
-    let has_gap = lines[first..last].iter().any(|line| matches!(line, Line::Blank | Line::Rule));
-    let is_single_spaced = first < last && !has_gap;
-    let mut doubts = doubts_at_edge(&lines, (0..first).rev(), is_single_spaced);
-    doubts.reverse();
-
-    let (mut rows, mut names) = (Vec::new(), BTreeSet::new());
-    for (number, line) in (first + 1..).zip(&lines[first..=last]) {
-        let row = match *line {
-            Line::Acceptor(row) | Line::Label(_, Some(row)) => row,
-            Line::Label(label, None) => {
-                doubts.push(Doubt { line: number, label, has_value: false });
-                continue;
-            }
-            _ => continue,
-        };
-        if !row.name.is_empty() && !names.insert(row.name) {
-            let expected = phrase!("only one line for each process", "每个进程只占一行");
-            return Err(SyntaxError { found: clip(row.name), ..row.entries.error(expected) }.into());
+    for line in &mut lines[first..last] {
+        if let Line::Label(Label { name, row: Some(row), .. }) = *line
+            && may_stand_between_rows(name, &names)
+        {
+            *line = Line::Acceptor(row);
         }
-        rows.push(row);
     }
 
-    doubts.extend(doubts_at_edge(&lines, last + 1..lines.len(), is_single_spaced));
-    doubts::check(&doubts)?;
-    Ok(rows)
+    let acceptors = acceptors(&lines, &names)?;
+    let doubts = doubts(&lines, [first, last], &names, &acceptors);
+    Ok(Rows { acceptors, doubts })
 }
 
 /// True for a row such as `Athens: -`.
 pub fn is_marked_idle(row: Row<'_>) -> bool {
-    let mut cells = row.entries.rest.split([' ', '|']).filter(|cell| !cell.is_empty()).peekable();
-    !row.name.is_empty() && cells.peek().is_some() && cells.all(|cell| cell == "-")
+    !row.name.is_empty() && has_only_dashes(row.entries)
+}
+
+fn has_only_dashes(entries: Scanner<'_>) -> bool {
+    let mut cells = entries.rest.split([' ', '|']).filter(|cell| !cell.is_empty()).peekable();
+    cells.peek().is_some() && cells.all(|cell| cell == "-")
 }
 
 /// True for the line that injects a bug.
@@ -87,29 +89,30 @@ pub fn is_bug(row: &Row<'_>) -> bool {
     row.name.eq_ignore_ascii_case(BUG)
 }
 
-fn classify<'a>(text: &str, plain: &'a str) -> Vec<Line<'a>> {
-    let similar = notation::process_lines(plain, is_entry);
-    let busy: Vec<&Row> = similar.iter().filter(|row| row.begins_with(is_entry)).collect();
-    let first_busy = busy.first().map_or(0, |row| row.entries.line);
-    let last_busy = busy.last().map_or(0, |row| row.entries.line);
+/// True unless the name is a phrase such as `Phase 2` among names such as S1 and S2.
+fn may_stand_between_rows(name: &str, names: &RowNames<'_>) -> bool {
+    !names.is_series() || !name.contains(' ') || names.is_like(name)
+}
 
-    // Beside names such as S1 and S2, a label of several words is no further name.
-    let stems: BTreeSet<String> = busy.iter().map(|row| stem(row.name).to_lowercase()).collect();
-    let is_in_series = |row: &&Row| place_in_series(row.name).is_some() && !row.name.contains(' ');
-    let is_series = stems.len() == 1 && busy.iter().all(is_in_series);
-    let is_title = |label: &str, row: Row| {
-        // `Node 4` may be meant to continue `Node1`.
-        let has_same_stem = stems.contains(&stem(label).trim_end().to_lowercase());
-        let is_phrase = is_series && label.contains(' ') && !has_same_stem;
-        is_heading(label) || is_phrase && !row.contains(is_entry) && !says_idle(row)
-    };
+/// Classifies each line by itself. `similar` has the lines that resemble rows.
+fn classify<'a>(
+    text: &str,
+    plain: &'a str,
+    similar: &[Row<'_>],
+    names: &RowNames<'_>,
+) -> Vec<Line<'a>> {
+    let mut busy = similar.iter().filter(|row| row.begins_with(is_entry)).map(|it| it.entries.line);
+    let first_busy = busy.next().unwrap_or(0);
+    let between = first_busy..busy.next_back().unwrap_or(0);
 
     // A mistyped row must reach the parser, which reports it.
     let mut certain = BTreeSet::new();
-    for row in &similar {
-        let is_between = (first_busy..last_busy).contains(&row.entries.line);
-        let resembles_row = is_between || row.contains(is_entry);
-        if row.begins_with(is_entry) || resembles_row && !is_title(row.name, *row) {
+    for row in similar {
+        let is_certain = match between.contains(&row.entries.line) {
+            true => row.contains(is_entry) || may_stand_between_rows(row.name, names),
+            false => row.contains(is_entry) && names.is_like(row.name),
+        };
+        if is_certain || row.begins_with(is_entry) {
             certain.insert(row.entries.line);
         }
     }
@@ -118,18 +121,16 @@ fn classify<'a>(text: &str, plain: &'a str) -> Vec<Line<'a>> {
     let texts = text.split(['\n', '\r']).map(str::trim).zip(plain.lines().map(str::trim));
     let mut lines = Vec::new();
     for (row, (written, plain)) in notation::lines(plain, is_entry).zip(texts) {
-        let line = if written.starts_with("```") || written.starts_with("~~~") {
+        let is_comment =
+            plain.starts_with('#') || plain.is_empty() && written.starts_with(['#', '/']);
+        lines.push(if written.starts_with("```") || written.starts_with("~~~") {
             Line::Fence
-        } else if is_bug(&row) || plain.is_empty() && written.starts_with(['#', '/']) {
+        } else if is_comment || is_bug(&row) {
             Line::Skipped
         } else if certain.contains(&row.entries.line) || is_marked_idle(row) {
             Line::Acceptor(row)
         } else {
             classify_without_entries(row, plain)
-        };
-        lines.push(match line {
-            Line::Label(label, _) if is_title(label, row) => Line::Heading,
-            line => line,
         });
     }
     lines
@@ -140,46 +141,27 @@ fn classify_without_entries<'a>(row: Row<'a>, line: &'a str) -> Line<'a> {
     let rest = row.entries.rest.trim();
     let is_labelled = row.has_colon || rest.is_empty() || rest.contains('|');
     if row.name.is_empty() || !is_labelled {
+        let label = |name: &'a str, rest| {
+            Line::Label(Label {
+                name: name.trim(),
+                rest: Scanner { rest, ..row.entries },
+                row: None,
+            })
+        };
         return match line.split_once(':') {
             _ if line.is_empty() => Line::Blank,
             _ if !line.contains(char::is_alphanumeric) => Line::Rule,
-            Some((label, _)) => Line::Label(label.trim(), None),
-            None if is_heading(line) => Line::Heading,
-            None if row.name.is_empty() && is_name(line) => Line::Label(line, None),
-            None => Line::Prose,
+            Some((name, rest)) => label(name, rest),
+            None if row.name.is_empty() && is_name(line) => label(line, ""),
+            None => Line::Prose(line),
         };
     }
 
     let begins_with_remark = rest.starts_with('(') && row.contains(is_entry);
-    if begins_with_remark && !is_heading(row.name) {
-        Line::Acceptor(row)
-    } else {
-        Line::Label(row.name, Some(row))
+    match begins_with_remark {
+        true => Line::Acceptor(row),
+        false => Line::Label(Label { name: row.name, rest: row.entries, row: Some(row) }),
     }
-}
-
-/// True for a row such as `Athens: (nothing yet)`.
-fn says_idle(Row { mut entries, name, .. }: Row<'_>) -> bool {
-    entries.gap();
-    !name.is_empty() && entries.take_any(&IDLE_WORDS)
-}
-
-/// True if a row has more than its name.
-fn has_text(Row { mut entries, .. }: Row<'_>) -> bool {
-    entries.gap();
-    !entries.rest.is_empty()
-}
-
-/// Returns the stem and the number of a name such as `S3`, or the place of a letter in the alphabet.
-fn place_in_series(name: &str) -> Option<(Option<String>, u32)> {
-    if let [letter] = name.as_bytes()
-        && letter.is_ascii_alphabetic()
-    {
-        return Some((None, letter.to_ascii_lowercase().into()));
-    }
-
-    let stem = stem(name);
-    Some((Some(stem.to_lowercase()), name[stem.len()..].parse().ok()?))
 }
 
 /// Takes the labels for acceptors whose names directly follow or precede that of another acceptor.
@@ -193,7 +175,7 @@ fn continue_series(lines: &mut [Line<'_>]) {
 
     // A series can grow downwards and upwards.
     for index in (0..lines.len()).chain((0..lines.len()).rev()) {
-        let Line::Label(name, Some(row)) = lines[index] else { continue };
+        let Line::Label(Label { name, row: Some(row), .. }) = lines[index] else { continue };
         let Some((stem, number)) = place_in_series(name) else { continue };
 
         let mut adjacent = [number.checked_sub(1), number.checked_add(1)].into_iter().flatten();
@@ -204,63 +186,100 @@ fn continue_series(lines: &mut [Line<'_>]) {
     }
 }
 
-fn is_heading(label: &str) -> bool {
-    let unnumbered = label.trim_end_matches(|c: char| c.is_ascii_digit() || c == ' ');
-    HEADINGS.split(' ').any(|word| label.eq_ignore_ascii_case(word))
-        || NUMBERED_HEADINGS.split(' ').any(|word| unnumbered.eq_ignore_ascii_case(word))
-}
-
-/// Takes the names between a heading and the first row for acceptors, if nobody votes. No value is
-/// then chosen, however many acceptors there are.
-fn adopt_labels_below_heading(lines: &mut [Line<'_>]) {
-    if lines.iter().any(|line| matches!(line, Line::Acceptor(row) if row.contains(is_vote))) {
-        return;
-    }
-    let Some(first) = lines.iter().position(|line| matches!(line, Line::Acceptor(_))) else {
-        return;
-    };
-
-    let is_empty_row = |line: &Line| matches!(line, Line::Label(_, Some(row)) if row.entries.rest.trim().is_empty());
-    let start = lines[..first].iter().rposition(|line| !is_empty_row(line)).map_or(0, |at| at + 1);
-    let above = lines[..start].iter().rfind(|line| !matches!(line, Line::Blank | Line::Rule));
-    if !matches!(above, Some(Line::Heading | Line::Label(..))) {
-        return;
-    }
-
-    for line in &mut lines[start..first] {
-        if let Line::Label(_, Some(row)) = *line {
-            *line = Line::Acceptor(row);
+/// Returns the rows, and fails unless each has one acceptor of its own.
+fn acceptors<'a>(lines: &[Line<'a>], names: &RowNames<'_>) -> Result<Vec<Row<'a>>, SyntaxError> {
+    let (mut rows, mut seen) = (Vec::new(), BTreeSet::new());
+    for line in lines {
+        let Line::Acceptor(row) = *line else { continue };
+        let error = |expected| SyntaxError { found: clip(row.name), ..row.entries.error(expected) };
+        if !row.name.is_empty() && !seen.insert(row.name) {
+            return Err(error(ONE_LINE));
         }
+        if names.is_list(row.name) {
+            return Err(error(OWN_LINE));
+        }
+        rows.push(row);
     }
+    Ok(rows)
 }
 
-/// Returns the labels on one side of the table that may be acceptors: those that touch it, and those
-/// further away that look like idle rows. `outwards` has the indices of that side.
-fn doubts_at_edge<'a>(
+/// Returns the lines that may stand for further acceptors. `first` and `last` are the indices of
+/// the outermost rows.
+fn doubts<'a>(
     lines: &[Line<'a>],
-    outwards: impl Iterator<Item = usize>,
-    is_single_spaced: bool,
+    [first, last]: [usize; 2],
+    names: &RowNames<'_>,
+    acceptors: &[Row<'_>],
 ) -> Vec<Doubt<'a>> {
-    let (mut doubts, mut touches_table) = (Vec::new(), true);
-    for index in outwards {
-        match lines[index] {
-            Line::Label(label, row) => {
-                // The header of a Markdown table has cells, and a rule below it.
-                let is_header = row.is_some_and(|row| !row.has_colon)
-                    && matches!(lines.get(index + 1), Some(Line::Rule))
-                    && matches!(lines.get(index + 2), Some(Line::Acceptor(_)));
-                let has_value = row.is_some_and(|row| has_text(row) && !says_idle(row));
-                let looks_idle = row.is_some() && !has_value && !is_header;
-                if touches_table || looks_idle {
-                    doubts.push(Doubt { line: index + 1, label, has_value });
+    let is_fence = |line: &Line| matches!(line, Line::Fence);
+    let start = lines[..first].iter().rposition(is_fence).unwrap_or(0);
+    let end = lines[last..].iter().position(is_fence).map_or(lines.len(), |after| last + after);
+
+    // The previous row of a double-spaced table would be beyond a blank line too.
+    let is_gap = |line: &Line| matches!(line, Line::Blank | Line::Rule);
+    let is_single_spaced = first < last && !lines[first..last].iter().any(is_gap);
+    let latest_gap = lines[..first].iter().rposition(is_gap).filter(|_| is_single_spaced);
+
+    let last_name = acceptors.last().map(|row| row.name).filter(|_| names.is_series());
+    let next_name = last_name.and_then(next_in_series);
+
+    let mut doubts = Vec::new();
+    for (index, line) in lines.iter().enumerate().take(end).skip(start) {
+        // The header of a Markdown table has cells, and a rule below it.
+        let is_header = |label: &Label| {
+            label.row.is_some_and(|row| !row.has_colon)
+                && matches!(lines[index + 1..], [Line::Rule, Line::Acceptor(_), ..])
+        };
+        match *line {
+            Line::Label(label) if index > first => doubts.push(label.doubt(index + 1, names)),
+            Line::Label(label) if !is_header(&label) => {
+                let touches_table = latest_gap.is_none_or(|gap| gap < index);
+                if !label.is_heading(touches_table, names) {
+                    doubts.push(label.doubt(index + 1, names));
                 }
             }
-            Line::Fence => break,
-            Line::Skipped => {}
-            // The next row of a double-spaced table would be just as far.
-            Line::Blank | Line::Rule if !is_single_spaced => {}
-            _ => touches_table = false,
+            Line::Prose(label) if next_name.as_ref().is_some_and(|it| mentions(label, it)) => {
+                doubts.push(Doubt { line: index + 1, label, has_text: false, is_row: false });
+            }
+            _ => {}
         }
     }
     doubts
+}
+
+impl<'a> Label<'a> {
+    /// True if more follows the name than punctuation, or a remark such as `(nothing yet)`.
+    fn has_text(mut self) -> bool {
+        self.rest.gap();
+        let text = self.rest.rest.trim_end_matches([' ', '|']);
+        !text.is_empty() && text.strip_circumfix('(', ')').is_none()
+    }
+
+    /// Returns the text after the name as a row, whether or not the name is a valid one.
+    fn as_row(self) -> Row<'a> {
+        Row { name: self.name, entries: self.rest, has_colon: true }
+    }
+
+    /// True if an entry follows the name, or the dash of an idle acceptor.
+    fn has_entries(self) -> bool {
+        self.as_row().begins_with(is_entry) || has_only_dashes(self.rest)
+    }
+
+    /// True if the label, which stands above the table, is a heading.
+    fn is_heading(self, touches_table: bool, names: &RowNames<'_>) -> bool {
+        let may_be_mistyped_row = !self.name.contains(' ') && self.as_row().contains(is_entry);
+        if self.has_entries() || may_be_mistyped_row && touches_table {
+            return false;
+        }
+
+        // Nearly any word is like names such as Ann and Bob, so the line must look like a row too.
+        let is_empty_row = self.row.is_some() && !self.has_text();
+        !(names.is_like(self.name) && (names.is_series() || touches_table || is_empty_row))
+    }
+
+    fn doubt(self, line: usize, names: &RowNames<'_>) -> Doubt<'a> {
+        let has_text = self.has_text();
+        let is_idle_row = self.row.is_some() && !has_text && names.is_like(self.name);
+        Doubt { line, label: self.name, has_text, is_row: is_idle_row || self.has_entries() }
+    }
 }

@@ -71,10 +71,6 @@ pub fn is_request(mut scanner: Scanner<'_>) -> bool {
         )
 }
 
-pub fn is_vote(mut scanner: Scanner<'_>) -> bool {
-    matches!(event(&mut scanner), Some(Event::Accept(..)))
-}
-
 fn ballot<'a>(scanner: &mut Scanner<'a>) -> Option<&'a str> {
     scanner.skip(" _(<⟨");
     scanner.take_any(&["n=", "n = "]);
@@ -253,19 +249,18 @@ fn parse_ballot(text: &str, n: u32, has_pairs: bool) -> Option<Ballot> {
     Some(Ballot::among(n, index / n + 1, ProcessId(index % n)))
 }
 
-/// Parses a table, without checking that Paxos allows it.
-pub fn parse(text: &str) -> Result<Table, TableError> {
-    let plain = notation::normalize(text);
+/// Parses the rows of a normalized text, without checking that Paxos allows them. The table gets
+/// `idle` further acceptors.
+pub fn parse(plain: &str, rows: &[Row<'_>], idle: usize) -> Result<Table, TableError> {
     let mut table = Table::default();
-    if let Some(Row { entries, .. }) = notation::lines(&plain, is_entry).find(rows::is_bug) {
+    if let Some(Row { entries, .. }) = notation::lines(plain, is_entry).find(rows::is_bug) {
         let bug =
             BUGS.iter().position(|(_, name, _)| name.eq_ignore_ascii_case(entries.rest.trim()));
         table.bug = bug.ok_or_else(|| entries.error(BUG))?;
     }
-    let rows = rows::read(text, &plain)?;
-    let n = rows.len() as u32;
+    let n = (rows.len() + idle) as u32;
     let mut has_pairs = None;
-    for (Row { name, entries: mut scanner, .. }, p) in rows.into_iter().zip(0..) {
+    for (Row { name, entries: mut scanner, .. }, p) in rows.iter().copied().zip(0..) {
         scanner.gap();
         if name.is_empty() || p == MAX_ACCEPTORS {
             return Err(scanner.error(if name.is_empty() { NAME } else { SIZE }).into());
@@ -306,6 +301,7 @@ pub fn parse(text: &str) -> Result<Table, TableError> {
             table.entries.push(Entry { acceptor, event, is_rejected, text, remark, line, column });
         }
     }
+    table.names.resize(n as usize, String::new());
     table.has_pairs = has_pairs == Some(true);
     Ok(table)
 }
