@@ -1449,7 +1449,7 @@ export interface HistoryView {
   is_drawn: boolean;
   /** True if `operations` are only a part of an imported file. `about` then gives both counts. */
   is_excerpt: boolean;
-  /** The number of operations in the whole history, which exceeds that of an excerpt. */
+  /** The number of operations in the whole history that did not fail. An excerpt has fewer. */
   total: number;
   /** The conflicting operations or a valid order, as text, if `is_drawn` is false. */
   listed: Array<string>;
@@ -2149,7 +2149,7 @@ export type OperationKind =
 
 /**
  * An operation of a client. In text form, `1.w5.10-25` means that client 1 wrote 5 between times
- * 10 and 25.
+ * 10 and 25, and `1.fw5.10-25` that this write failed.
  */
 export interface OperationView {
   client: number;
@@ -2163,6 +2163,8 @@ export interface OperationView {
   value: HistoryValue;
   /** The expected value of a compare-and-set. */
   expected: HistoryValue;
+  /** True for a write or an append that failed, without any effect. It is drawn, but not checked. */
+  has_failed: boolean;
   /** A description of the operation. */
   told: string;
   /**

@@ -33,8 +33,8 @@ pub struct Arguments {
     /// The data model of the operations [default: inferred from the file]
     #[arg(long, value_name = "MODEL", value_parser = model_parser())]
     model: Option<DataModelKind>,
-    /// Initial value of all registers, or of some, as in x=1,y=2 [default: the file's, or else nil
-    /// or 0]
+    /// Initial value of all registers, or of some, as in x=1,y=2 [default: the file's, or else nil,
+    /// 0, "0" or "", as the reads suggest]
     #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
     initial: Vec<String>,
     /// Also checks sequential consistency, which preserves each client's order but not real-time
@@ -73,7 +73,7 @@ pub fn check_history(arguments: &Arguments, language: Language) -> CommandResult
         let initial = arguments.initial.join(",");
         record = record.beginning_with(&initial).map_err(|error| error.explain(language))?;
     }
-    let count = group_digits(record.len() as u64);
+    let count = group_digits(record.operation_count() as u64);
     spinner.set_message(say!(language, "Checking {count} operations", "正在检查 {count} 个操作"));
 
     let mut questions = record.strong_models().to_vec();
@@ -166,7 +166,7 @@ fn format_verdict(
     let question = &answer.title;
     let word = word.say(language);
     let why = text::replace_controls(&answer.why);
-    let count = group_digits(record.len() as u64);
+    let count = group_digits(record.operation_count() as u64);
     let row = |row: &Evidence| -> Vec<String> {
         let Evidence { client, action, key, .. } = row;
         let key = (!key.is_empty()).then(|| say!(language, "key {key}", "键 {key}"));
@@ -196,7 +196,7 @@ fn as_json(
 ) -> Value {
     let mut all = Map::new();
     all.insert("model".to_owned(), json!(record.model.name()));
-    all.insert("operations".to_owned(), json!(record.len()));
+    all.insert("operations".to_owned(), json!(record.operation_count()));
     let row = |Evidence { line, index, client, action, key, is_in_conflict }| {
         json!({
             "line": line, "index": index, "client": client, "action": action, "key": key,

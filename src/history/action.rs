@@ -102,21 +102,23 @@ pub fn argument_count(name: &str) -> Option<usize> {
     }
 }
 
+/// True if the operation with this name returns a value.
+pub fn returns_value(name: &str) -> bool {
+    matches!(name, "read" | "get" | "dequeue" | "drain")
+}
+
 /// Converts a parsed EDN or JSON value to a stored value. In key-value stores all values are
-/// strings, so that they can be appended, and nil is the empty one. In other models a quoted number
-/// counts as a number.
+/// strings, so that they can be appended, and nil is the empty one.
 pub fn parse_value(model: DataModelKind, form: &EdnForm) -> Value {
+    let keeps_types = !has_string_values(model);
     match form {
         EdnForm::Nil => Value::default(),
-        EdnForm::Number(number) if has_string_values(model) => number.to_string().as_str().into(),
-        EdnForm::Number(number) => (*number).into(),
-        EdnForm::Text(text) if text.is_empty() && !has_string_values(model) => Value::EmptyString,
-        _ => {
-            let text = form.as_name().map_or_else(|| form.to_text("nil").into(), Cow::Borrowed);
-            let number: Option<i64> = text.parse().ok().filter(|_| !has_string_values(model));
-            let is_plain = |number: &i64| number.to_string() == text;
-            number.filter(is_plain).map_or_else(|| (&*text).into(), Value::from)
+        EdnForm::Number(number) if keeps_types => (*number).into(),
+        EdnForm::Decimal(_) | EdnForm::Bool(_) if keeps_types => {
+            Value::Literal(form.to_text("nil").into())
         }
+        EdnForm::Text(text) if keeps_types && text.is_empty() => Value::EmptyString,
+        _ => form.as_name().map_or_else(|| form.to_text("nil").as_str().into(), Value::from),
     }
 }
 
@@ -130,6 +132,9 @@ pub fn value_to_edn(value: &Value) -> EdnForm<'_> {
         Value::EmptyString => EdnForm::Text("".into()),
         Value::Text(text) if text.is_empty() => EdnForm::Nil,
         Value::Text(text) => EdnForm::Text((&**text).into()),
+        Value::Literal(spelling) => {
+            spelling.parse().map_or(EdnForm::Decimal((&**spelling).into()), EdnForm::Bool)
+        }
     }
 }
 

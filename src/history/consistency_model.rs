@@ -299,7 +299,8 @@ impl RecordedHistory {
         ConsistencyVerdictView { order: indices(order), conflict: indices(conflict), ..view }
     }
 
-    /// Like [`Self::answer`], but with its arrows, and marks every operation that the explanation counts.
+    /// Like [`Self::answer`], but with its arrows, and marks every operation that the explanation
+    /// refers to. One may be a [failed write](Self::aborted_read).
     pub(crate) fn answer_for_drawing(
         &self,
         question: ConsistencyModel,
@@ -307,9 +308,14 @@ impl RecordedHistory {
         language: Language,
     ) -> ConsistencyVerdictView {
         let mut answer = self.answer(question, verdict, language);
-        if let ConsistencyVerdict::No(conflict) = verdict {
-            answer.conflict = indices(&self.listed(conflict));
-            answer.arrows = self.arrows(conflict);
+        let ConsistencyVerdict::No(conflict) = verdict else { return answer };
+        match self.aborted_read(conflict) {
+            // Arrows would blame a later write of the same value.
+            Some((read, failed_write)) => answer.conflict = indices(&[read, failed_write]),
+            None => {
+                answer.conflict = indices(&self.listed(conflict));
+                answer.arrows = self.arrows(conflict);
+            }
         }
         answer
     }

@@ -17,11 +17,11 @@ pub(super) const ASSUMED_QUEUE: Phrase = phrase!(
     "The object is read as a FIFO queue: add enqueues, and pop or poll dequeues.",
     "这个对象按先进先出的队列处理：add 是入队，pop 或 poll 是出队。"
 );
-pub(super) const ASSUMED_PAIRS: Phrase = phrase!(
+const ASSUMED_PAIRS: Phrase = phrase!(
     "Each written pair is read as one value, and not as [key value], because the reads have no key.",
     "读操作都没有键，所以写入的二元组按一个值处理，而不是 [键 值]。"
 );
-pub(super) const REORDERED: Phrase = phrase!(
+const REORDERED: Phrase = phrase!(
     "Some events were logged late, so the events are ordered by their :time and not by their lines.",
     "有些事件记录得较晚，所以事件按 :time 排序，而不是按行的先后。"
 );
@@ -90,9 +90,19 @@ impl RecordedHistory {
 
     /// Describes an operation with its client and, if it has one, its key.
     pub fn describe_operation(&self, index: usize, language: Language) -> String {
-        let client = self.client(index, language);
-        let action = self.describe_action(index, language);
-        match self.key(index) {
+        let Operation { client, object, .. } = self.operation(index);
+        self.with_client_and_key(client, &self.describe_action(index, language), object, language)
+    }
+
+    pub(super) fn with_client_and_key(
+        &self,
+        client: u32,
+        action: &str,
+        object: u32,
+        language: Language,
+    ) -> String {
+        let client = self.client_title(client, language);
+        match self.keys[object as usize].as_str() {
             "" => say!(language, "{client} {action}", "{client} {action}"),
             key => say!(language, "{client} {action} at {key}", "{client} {action}（{key}）"),
         }
@@ -100,14 +110,11 @@ impl RecordedHistory {
 
     /// Says how a textbook's notation, or an ambiguous file, was understood.
     pub fn conventions(&self, language: Language) -> Vec<String> {
-        let conventions = [
-            self.is_untimed.then_some(UNTIMED),
-            self.assumes_queue.then_some(ASSUMED_QUEUE),
-            self.assumes_pairs.then_some(ASSUMED_PAIRS),
-            self.is_reordered.then_some(REORDERED),
-        ];
+        let of_notation =
+            [self.is_untimed.then_some(UNTIMED), self.assumes_queue.then_some(ASSUMED_QUEUE)];
         let mut all: Vec<String> =
-            conventions.iter().flatten().map(|it| it.say(language).to_owned()).collect();
+            of_notation.iter().flatten().map(|it| it.say(language).to_owned()).collect();
+        all.extend(self.remarks_on_file(language));
         if matches!(self.time_base, TimeBase::Columns) && self.register().is_some() {
             let value = self.initial_text();
             all.push(match self.is_initial_assumed {
@@ -120,6 +127,20 @@ impl RecordedHistory {
             });
         }
         all
+    }
+
+    /// Says where the history departs from the plain reading of a file that a program wrote.
+    pub(crate) fn remarks_on_file(&self, language: Language) -> Vec<String> {
+        let readings =
+            [self.assumes_pairs.then_some(ASSUMED_PAIRS), self.is_reordered.then_some(REORDERED)];
+        let cut = self.cut_line.map(|line| {
+            say!(
+                language,
+                "The file ends in the middle of line {line}, which was skipped.",
+                "文件在第 {line} 行的中间结束，这一行已被跳过。"
+            )
+        });
+        readings.iter().flatten().map(|it| it.say(language).to_owned()).chain(cut).collect()
     }
 
     /// Explains a verdict.
@@ -142,8 +163,11 @@ impl RecordedHistory {
             ),
             ConsistencyVerdict::No(conflict) => {
                 let why = self.explain_conflict(conflict, language);
+                let quoted_number = self.explain_quoted_number(&conflict.operations, language);
                 let mut sentences = vec![why.as_str()];
-                if self.doubts_initial_values(conflict) {
+                if let Some(difference) = &quoted_number {
+                    sentences.push(difference);
+                } else if self.doubts_initial_values(conflict) {
                     sentences.push(OTHER_INITIAL.say(language));
                 }
                 if self.knossos_may_disagree(conflict) {
@@ -196,11 +220,17 @@ impl RecordedHistory {
     }
 
     fn explain_conflict(&self, conflict: &Conflict, language: Language) -> String {
+        if let Some((read, _)) = self.aborted_read(conflict) {
+            let observation = self.observation(read, language);
+            return say!(
+                language,
+                "{observation}, whose write had failed.",
+                "{observation}，但写入它的操作已经失败。"
+            );
+        }
+
         match conflict.reason {
             ConflictReason::NeverWritten { read } => self.never_written(read, language),
-            ConflictReason::ReadTooEarly { read, .. } if self.is_aborted_read(read) => {
-                self.never_written(read, language)
-            }
             ConflictReason::Stale { read, .. } | ConflictReason::ReadTooEarly { read, .. }
                 if !self.value_existed(read, u64::MAX) =>
             {
@@ -318,14 +348,13 @@ impl RecordedHistory {
         ))
     }
 
-    /// Returns the operation of a conflict if it is the only one, and read a value that never
-    /// existed or whose write failed.
+    /// Returns the operation of a conflict if it is the only one, and read a value that never existed.
     fn find_unwritten(&self, conflict: &[usize]) -> Option<usize> {
         let (TypedHistory::Register(history), &[read]) = (&self.operations, conflict) else {
             return None;
         };
         history.operations[read].action.observed()?;
-        (self.is_aborted_read(read) || !self.value_existed(read, u64::MAX)).then_some(read)
+        (!self.value_existed(read, u64::MAX)).then_some(read)
     }
 
     /// Returns the value that a register operation observed, or else the one that it stored.
@@ -366,18 +395,11 @@ impl RecordedHistory {
     /// Explains a read of a value that was never written successfully.
     fn never_written(&self, read: usize, language: Language) -> String {
         let observation = self.observation(read, language);
-        match self.is_aborted_read(read) {
-            true => say!(
-                language,
-                "{observation}, whose write had failed.",
-                "{observation}，但写入它的操作已经失败。"
-            ),
-            false => say!(
-                language,
-                "{observation}, which no client wrote.",
-                "{observation}，但没有客户端写入过它。"
-            ),
-        }
+        say!(
+            language,
+            "{observation}, which no client wrote.",
+            "{observation}，但没有客户端写入过它。"
+        )
     }
 
     /// True for the history of a simulated run. No protocol has a compare-and-set: there it stands

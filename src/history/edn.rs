@@ -21,7 +21,8 @@ pub enum EdnForm<'a> {
     Nil,
     Bool(bool),
     Number(i64),
-    /// A string, or the canonical spelling of a number that is not an `i64`.
+    /// The canonical spelling of a number that is not an `i64`.
+    Decimal(Cow<'a, str>),
     Text(Cow<'a, str>),
     /// A keyword without its colon, or a symbol.
     Symbol(&'a str),
@@ -37,6 +38,7 @@ impl PartialEq for EdnForm<'_> {
             (Self::Nil, Self::Nil) => true,
             (Self::Bool(one), Self::Bool(other)) => one == other,
             (Self::Number(one), Self::Number(other)) => one == other,
+            (Self::Decimal(one), Self::Decimal(other)) => one == other,
             (Self::Text(one), Self::Text(other)) => one == other,
             (Self::Symbol(one), Self::Symbol(other)) => one == other,
             (Self::List(one), Self::List(other)) => one == other,
@@ -56,10 +58,10 @@ pub struct EdnMap<'a> {
 }
 
 impl<'a> EdnForm<'a> {
-    /// Returns the content of a string, keyword or symbol.
+    /// Returns the content of a string, keyword or symbol, or the spelling of a decimal number.
     pub fn as_name(&self) -> Option<&str> {
         match self {
-            Self::Text(text) => Some(text),
+            Self::Text(text) | Self::Decimal(text) => Some(text),
             Self::Symbol(word) => Some(word),
             _ => None,
         }
@@ -67,7 +69,7 @@ impl<'a> EdnForm<'a> {
 
     pub fn into_name(self) -> Option<Cow<'a, str>> {
         match self {
-            Self::Text(text) => Some(text),
+            Self::Text(text) | Self::Decimal(text) => Some(text),
             Self::Symbol(word) => Some(word.into()),
             _ => None,
         }
@@ -98,6 +100,7 @@ impl<'a> EdnForm<'a> {
             Self::Nil => nil.to_owned(),
             Self::Bool(truth) => truth.to_string(),
             Self::Number(number) => number.to_string(),
+            Self::Decimal(spelling) => spelling.to_string(),
             Self::Text(text) => serde_json::Value::from(&**text).to_string(),
             Self::Symbol(word) => serde_json::Value::from(*word).to_string(),
             Self::List(forms) => {
@@ -199,6 +202,21 @@ pub fn parse_line(text: &str, line: usize) -> Vec<EdnForm<'_>> {
         forms.push(form);
     }
     forms
+}
+
+/// Parses all values of a text, which commas or semicolons may separate. Returns `None` if one is
+/// malformed.
+pub fn parse_all(text: &str) -> Option<Vec<EdnForm<'_>>> {
+    let mut reader = EdnParser { rest: text, line: 1 };
+    let mut forms = Vec::new();
+    loop {
+        reader.rest =
+            reader.rest.trim_start_matches(|c: char| c.is_whitespace() || ",;".contains(c));
+        if reader.rest.is_empty() {
+            return Some(forms);
+        }
+        forms.push(reader.form(0).ok()?);
+    }
 }
 
 /// Fails if one line of a log begins with a malformed value.
@@ -452,7 +470,7 @@ pub fn parse_number(word: &str) -> Option<EdnForm<'static>> {
         return Some(EdnForm::Number(number));
     }
     let text = number::canonical_spelling(word)?;
-    Some(text.parse().map_or_else(|_| EdnForm::Text(text.into()), EdnForm::Number))
+    Some(text.parse().map_or_else(|_| EdnForm::Decimal(text.into()), EdnForm::Number))
 }
 
 fn ends_word(c: char) -> bool {

@@ -1,7 +1,7 @@
 //! Pairs Jepsen's invocation and completion events into operations.
 
 use super::HistoryError;
-use super::action::RawAction;
+use super::action::{RawAction, returns_value};
 use super::edn::{EdnForm, EdnMap};
 use super::source::{ClientIds, RawHistory, RawOperation, key_name, line_error, overlap_error};
 use super::time::Time;
@@ -17,6 +17,8 @@ pub struct JepsenEvent<'a> {
     /// The event's `:index`.
     pub index: Option<u64>,
     pub time: Option<Time>,
+    /// True if the time is a date with a zone.
+    pub has_zone: bool,
     pub process: EdnForm<'a>,
     pub kind: EventType,
     pub name: Cow<'a, str>,
@@ -53,6 +55,17 @@ const KEY: Phrase = phrase!("a :key, as the other operations have", " :key，因
 const SAME_KEY: Phrase =
     phrase!("the :key of the operation's :invoke", "与该操作的 :invoke 相同的 :key");
 
+const DATE: Phrase = phrase!(
+    "a :time that is a number or a date such as 2026-01-31T10:00:00+01:00 (if the lines are in the order of the events, you can remove that field)",
+    " :time 为数或 2026-01-31T10:00:00+01:00 这样的日期（如果各行已按事件发生的顺序排列，可以删除这个字段）"
+);
+const ZONES: Phrase =
+    phrase!("a time zone in every :time or in none", "全部带时区或全部不带时区的 :time");
+const RESULT: Phrase = phrase!(
+    "the :value that this operation returned (nil if it found none)",
+    "该操作返回的 :value（没有读到值时写 nil）"
+);
+
 impl EventType {
     /// Parses an event type in any letter case, with or without its leading colon.
     pub fn from_name(name: &str) -> Option<Self> {
@@ -78,10 +91,12 @@ impl<'a> JepsenEvent<'a> {
         let process = map.take("process").ok_or_else(|| line_error(line, PROCESS, None))?;
         let kind = map.take("type").and_then(EdnForm::into_name).unwrap_or_default();
         let name = map.take("f");
+        let time = map.get("time").map(|time| read_time(time, line)).transpose()?.flatten();
         Ok(Self {
             line,
             index: map.get("index").and_then(EdnForm::as_u64),
-            time: map.get("time").and_then(|time| Time::of(time).or_else(|| Time::of_date(time))),
+            time: time.map(|(time, _)| time),
+            has_zone: time.is_some_and(|(_, has_zone)| has_zone),
             process,
             kind: EventType::parse_at_line(&kind, line)?,
             name: match name {
@@ -98,6 +113,21 @@ impl<'a> JepsenEvent<'a> {
     }
 }
 
+/// Returns the time of an event, and true if it is a date with a zone.
+///
+/// # Errors
+/// Returns an error for a date that cannot be read. Without it, a late event would stay misplaced.
+fn read_time(form: &EdnForm, line: usize) -> Result<Option<(Time, bool)>, HistoryError> {
+    let is_date =
+        |text: &&str| text.starts_with(|c: char| c.is_ascii_digit()) && text.contains(':');
+    match form.as_name().map(str::trim).filter(is_date) {
+        Some(date) => {
+            Time::of_date(date).map(Some).ok_or_else(|| line_error(line, DATE, Some(form)))
+        }
+        None => Ok(Time::of(form).map(|time| (time, false))),
+    }
+}
+
 /// Pairs events into operations. Event numbers serve as timestamps.
 #[derive(Default)]
 pub struct EventPairer<'a> {
@@ -111,6 +141,8 @@ pub struct EventPairer<'a> {
     last_index: Option<(usize, u64)>,
     /// The `:time` of the events that have one.
     times: Vec<Time>,
+    /// True if those times are dates with a zone.
+    has_zones: bool,
     /// The greatest `:time` so far, with its line.
     latest: Option<(Time, usize)>,
     /// For each client, the value of `latest` after its last invocation.
@@ -119,6 +151,8 @@ pub struct EventPairer<'a> {
     first_inversion: Option<[usize; 2]>,
     /// The number of events so far, including those of the nemesis (Jepsen's fault injector).
     count: u64,
+    /// The last line of a log, if it ends in the middle of an event.
+    pub cut_line: Option<usize>,
 }
 
 impl<'a> EventPairer<'a> {
@@ -174,6 +208,12 @@ impl<'a> EventPairer<'a> {
             (_, key) => return Err(line_error(line, SAME_KEY, key.as_ref())),
         }
 
+        // Without its value, a read would explain anything. An error such as `ErrNoKey` is a result too.
+        let has_result = value.is_some() || error.as_ref().is_some_and(|it| *it != EdnForm::Nil);
+        if kind == EventType::Ok && returns_value(&entry.action.name) && !has_result {
+            return Err(line_error(line, RESULT, None));
+        }
+
         let was_refused = kind == EventType::Fail && event.was_set == Some(false);
         entry.has_failed = kind == EventType::Fail && !was_refused;
         if kind != EventType::Info {
@@ -207,6 +247,10 @@ impl<'a> EventPairer<'a> {
     /// does not say whether to trust its times or its lines.
     fn check_time(&mut self, event: &JepsenEvent, client: u32) -> Result<(), HistoryError> {
         let Some(time) = event.time else { return Ok(()) };
+        if !self.times.is_empty() && event.has_zone != self.has_zones {
+            return Err(line_error(event.line, ZONES, Some(&EdnForm::Symbol(":time"))));
+        }
+        self.has_zones = event.has_zone;
         self.times.push(time);
         match self.latest {
             Some((latest, line)) if time < latest => {
@@ -235,7 +279,7 @@ impl<'a> EventPairer<'a> {
     /// Returns an error if that is necessary but some events have no time, or if only some
     /// operations have a key.
     pub fn into_raw_history(self) -> Result<RawHistory<'a>, HistoryError> {
-        let Self { clients, entries, lines, indices, times, first_inversion, .. } = self;
+        let Self { clients, entries, lines, indices, times, first_inversion, cut_line, .. } = self;
         let effective = || entries.iter().filter(|entry| !entry.is_void());
         if effective().any(|entry| entry.key.is_some())
             && let Some(entry) = effective().find(|entry| entry.key.is_none())
@@ -243,7 +287,8 @@ impl<'a> EventPairer<'a> {
             return Err(line_error(entry.line, KEY, None));
         }
 
-        let mut history = RawHistory { clients, entries, lines, indices, ..RawHistory::default() };
+        let mut history =
+            RawHistory { clients, entries, lines, indices, cut_line, ..RawHistory::default() };
         let Some(lines) = first_inversion else { return Ok(history) };
         if times.len() < history.lines.len() {
             return Err(HistoryError::OutOfOrder { field: ":time", lines });

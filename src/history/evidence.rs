@@ -69,14 +69,7 @@ impl RecordedHistory {
         let mut rows: Vec<Evidence> = judged.collect();
         for read in conflict.iter().take(MAX_CONFLICT) {
             let Some(failure) = self.failure_behind(*read) else { continue };
-            let row = Evidence {
-                line: failure.line,
-                index: (!self.indices.is_empty()).then_some(failure.index),
-                client: self.client_title(failure.client, language),
-                action: failed_action(&failure.kind, language),
-                key: self.key(*read).to_owned(),
-                is_in_conflict: false,
-            };
+            let row = self.failure_row(failure, language);
             if !rows.iter().any(|it| (it.line, it.index) == (row.line, row.index)) {
                 rows.push(row);
             }
@@ -103,6 +96,17 @@ impl RecordedHistory {
         }
     }
 
+    fn failure_row(&self, failure: &FailedOperation, language: Language) -> Evidence {
+        Evidence {
+            line: failure.line,
+            index: (!self.indices.is_empty()).then_some(failure.index),
+            client: self.client_title(failure.client, language),
+            action: failed_action(&failure.kind, language),
+            key: self.keys[failure.object as usize].clone(),
+            is_in_conflict: false,
+        }
+    }
+
     /// Returns the operations that the explanation of a conflict refers to, in increasing order.
     pub fn listed(&self, conflict: &Conflict) -> Vec<usize> {
         match conflict.reason {
@@ -125,12 +129,45 @@ impl RecordedHistory {
         sources.chain(conflict.iter().copied()).collect()
     }
 
-    /// Returns whether a read observed a value that only a failed write can have produced.
-    pub(super) fn is_aborted_read(&self, read: usize) -> bool {
-        let TypedHistory::Register(history) = &self.operations else { return false };
-        let end = history.operations[read].end;
-        self.failure_behind(read)
-            .is_some_and(|it| it.kind != FailureKind::Absent && Some(it.start) <= end)
+    /// Returns the read and the failed write, if a conflict is that an operation observed a value
+    /// which only that write can have produced.
+    ///
+    /// A failed write is drawn as an operation, so its index follows those of the history.
+    pub(super) fn aborted_read(&self, conflict: &Conflict) -> Option<(usize, usize)> {
+        let read = match (&conflict.reason, &conflict.operations[..]) {
+            (ConflictReason::NeverWritten { read }, _)
+            | (ConflictReason::ReadTooEarly { read, .. }, _)
+            | (ConflictReason::Stale { read, .. }, _)
+            | (ConflictReason::NoOrder, [read]) => *read,
+            _ => return None,
+        };
+
+        let failure = self.failure_behind(read)?;
+        let has_begun = Some(failure.start) <= self.operation(read).end;
+        let index = self.failures.element_offset(failure)?;
+        (failure.kind != FailureKind::Absent && has_begun).then_some((read, self.len() + index))
+    }
+
+    /// Returns the failed operation with an index such as [`Self::aborted_read`] returns.
+    pub(super) fn failure_at(&self, index: usize) -> Option<&FailedOperation> {
+        self.failures.get(index.checked_sub(self.len())?)
+    }
+
+    /// Like [`Self::describe_operation`], but also for the index of a failed write.
+    pub(super) fn describe_drawn(&self, index: usize, language: Language) -> String {
+        let Some(failure) = self.failure_at(index) else {
+            return self.describe_operation(index, language);
+        };
+        let action = failed_action(&failure.kind, language);
+        self.with_client_and_key(failure.client, &action, failure.object, language)
+    }
+
+    /// Describes where an operation or a failed write is in its file, such as `line 3`.
+    pub(super) fn position(&self, index: usize, language: Language) -> Option<String> {
+        match self.failure_at(index) {
+            Some(failure) => self.failure_row(failure, language).position(language),
+            None => self.row(index, false, language).position(language),
+        }
     }
 
     /// Finds the most relevant failed operation for a read of a value that no successful operation

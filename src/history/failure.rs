@@ -15,12 +15,14 @@ pub struct FailedOperation {
     pub client: u32,
     pub object: u32,
     pub start: u64,
+    pub end: Option<u64>,
     pub kind: FailureKind,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FailureKind {
-    /// A write, addition, enqueue or compare-and-set of this value did not take effect.
+    /// A write, addition or enqueue of this value did not take effect. A compare-and-set is not
+    /// among them: it also fails in a correct store, whenever it finds another value.
     Write(Value),
     Append(Arc<str>),
     /// The error says that the key does not exist.
@@ -34,11 +36,9 @@ impl FailureKind {
         raw: &RawAction,
         has_failed: bool,
     ) -> impl Iterator<Item = Self> {
-        let is_refused = has_failed || raw.was_set == Some(false);
-        let argument = raw.argument.as_ref().filter(|_| is_refused);
+        let argument = raw.argument.as_ref().filter(|_| has_failed);
         let write =
             argument.and_then(|argument| match (&*raw.name, parse_value(model, argument)) {
-                ("cas", _) => Some(Self::Write(parse_value(model, argument.as_list()?.last()?))),
                 ("append", Value::Text(part)) => Some(Self::Append(part)),
                 ("write" | "put" | "add" | "enqueue", value) => Some(Self::Write(value)),
                 _ => None,

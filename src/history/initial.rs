@@ -1,11 +1,11 @@
-//! The initial values of registers. Those for which none is stated all start with nil, all with 0 or
-//! all with the empty string.
+//! The initial values of registers. Those for which none is stated all start with nil, all with 0,
+//! all with "0" or all with the empty string.
 //!
 //! The choice depends only on the file, and not on a search, so that every consistency model, the
 //! picture and the link use the same value.
 
 use crate::action::{parse_value, value_to_edn};
-use crate::edn::{EdnForm, parse_line};
+use crate::edn::{EdnForm, parse_all};
 use crate::failure::FailureKind;
 use crate::source::key_name;
 use crate::{DataModelKind, HistoryError, RecordedHistory, TypedHistory};
@@ -52,12 +52,15 @@ fn may_find(operation: &RegisterOperation, value: &Value) -> bool {
 fn parse_stated(text: &str) -> Option<Vec<StatedValue<'_>>> {
     const SIGN: EdnForm = EdnForm::Symbol("=");
     let mut forms = Vec::new();
-    for form in parse_line(text, 1) {
+    for form in parse_all(text)? {
         // EDN takes `x=1` for one symbol.
         if let EdnForm::Symbol(word) = form
             && let Some((key, value)) = word.split_once('=')
         {
-            forms.extend(parse_line(key, 1).into_iter().chain([SIGN]).chain(parse_line(value, 1)));
+            if value.contains('=') {
+                return None;
+            }
+            forms.extend(parse_all(key)?.into_iter().chain([SIGN]).chain(parse_all(value)?));
         } else {
             forms.push(form);
         }
@@ -77,11 +80,11 @@ fn parse_stated(text: &str) -> Option<Vec<StatedValue<'_>>> {
 
 impl RecordedHistory {
     /// Sets initial values: one for all registers, as in `5`, or those of some, as in `x=1,y=2`.
-    /// Keys and values are written as in a history file.
+    /// Keys and values are written as in a history file. Keys that the history does not use are ignored.
     ///
     /// # Errors
-    /// Returns an error if the text is malformed or names an unknown key, or if the objects are not
-    /// registers: all other models have a fixed initial state.
+    /// Returns an error if the text is malformed or has keys although the history has none, or if the
+    /// objects are not registers: all other models have a fixed initial state.
     pub fn beginning_with(mut self, initial: &str) -> Result<Self, HistoryError> {
         if self.register().is_none() {
             return Err(HistoryError::NoInitial { model: self.model });
@@ -89,9 +92,9 @@ impl RecordedHistory {
 
         let stated = parse_stated(if initial.trim().is_empty() { "nil" } else { initial });
         let stated = stated.ok_or_else(|| HistoryError::InitialValues(clip(initial)))?;
-        let mut keys = stated.iter().filter_map(|(key, _)| key.as_ref());
-        if let Some(unknown) = keys.find(|key| !self.keys.contains(key)) {
-            return Err(HistoryError::InitialValues(clip(&format!("{unknown}=…"))));
+        let has_keys = self.keys.iter().any(|key| !key.is_empty());
+        if !has_keys && let Some(key) = stated.iter().find_map(|(key, _)| key.as_ref()) {
+            return Err(HistoryError::InitialValues(clip(&format!("{key}=…"))));
         }
         self.state_initial_values(stated);
         Ok(self)
@@ -169,7 +172,7 @@ impl RecordedHistory {
             operations.to_mut().retain(|it| !stated.contains_key(&it.object));
         }
 
-        let zeros = [EdnForm::Number(0), EdnForm::Text("".into())];
+        let zeros = [EdnForm::Number(0), EdnForm::Text("0".into()), EdnForm::Text("".into())];
         let mut zeros = zeros.iter().map(|zero| parse_value(self.model, zero));
         let is_found = |zero: &Value| operations.iter().any(|it| may_find(it, zero));
         let zero = zeros.find(|zero| is_found(zero) && self.points_to_zero(&operations, zero));

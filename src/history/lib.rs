@@ -15,6 +15,7 @@ mod initial;
 pub mod lab;
 mod log;
 mod number;
+mod quoted_number;
 mod read;
 mod reason;
 mod source;
@@ -151,6 +152,10 @@ pub struct RecordedHistory {
     lines: Vec<usize>,
     /// The index of each operation, if the file has several on one line. Otherwise empty.
     indices: Vec<u64>,
+    /// The number of operations in the file that did not fail.
+    operation_count: usize,
+    /// The number of operations in the file that failed.
+    failed_count: usize,
     failures: Vec<failure::FailedOperation>,
     /// True if the initial value of the registers that have none of their own was not stated.
     is_initial_assumed: bool,
@@ -163,6 +168,8 @@ pub struct RecordedHistory {
     assumes_pairs: bool,
     /// True if the events were sorted by their `:time`.
     is_reordered: bool,
+    /// The last line of a log, if it was skipped because it is cut.
+    cut_line: Option<usize>,
 }
 
 /// The meaning of a history's timestamps.
@@ -206,6 +213,8 @@ impl RecordedHistory {
             keys,
             clients: Vec::new(),
             client_titles: BTreeMap::new(),
+            operation_count: lines.len(),
+            failed_count: 0,
             lines,
             indices: Vec::new(),
             failures: Vec::new(),
@@ -215,6 +224,7 @@ impl RecordedHistory {
             assumes_queue: false,
             assumes_pairs: false,
             is_reordered: false,
+            cut_line: None,
         }
     }
 
@@ -230,7 +240,13 @@ impl RecordedHistory {
         Self { time_base: TimeBase::Steps(steps), ..record }
     }
 
-    /// The number of operations in the history.
+    /// Returns the number of operations that texts state. It leaves out those that failed, and
+    /// counts a drain once.
+    pub fn operation_count(&self) -> usize {
+        self.operation_count
+    }
+
+    /// The number of operations in the history. A drain is one for each value.
     pub fn len(&self) -> usize {
         self.lines.len()
     }

@@ -13,6 +13,7 @@
 //! from Jepsen's logger, all its other lines are skipped.
 
 use super::HistoryError;
+use super::action::{argument_count, returns_value};
 use super::edn::{EdnForm, parse_line as forms, parse_number, reject_malformed};
 use super::events::{EventPairer, EventType, JepsenEvent};
 use bivalent_wire::notation::after_line_number;
@@ -70,6 +71,10 @@ pub fn extract_logged_events(text: &str) -> Result<Option<String>, HistoryError>
             next_test = next_test.or(Some(at + 1));
         }
     }
+
+    // `read_events` reports a last event that is cut.
+    let last = text.rsplit('\n').next().and_then(message).filter(|_| events.ends_with('\n'));
+    events.extend(last.filter(|it| begins_like_event(it)));
     Ok(has_events.then_some(events))
 }
 
@@ -123,10 +128,15 @@ pub fn read_events<'a>(
 ) -> Result<(), HistoryError> {
     for (at, text) in text.split_inclusive('\n').enumerate() {
         let line = at + 1;
+        // The log of a test that was killed may end in the middle of an event.
+        let may_be_cut = !text.ends_with('\n') && !events.is_empty();
         let Some(EventColumns { process, kind, name, is_quoted, rest }) =
             EventColumns::of(text, is_logged)
         else {
             reject_unread_invocation(text, line)?;
+            if may_be_cut && begins_like_event(text) {
+                events.cut_line = Some(line);
+            }
             continue;
         };
 
@@ -143,10 +153,13 @@ pub fn read_events<'a>(
             }
         };
         let kind = EventType::parse_at_line(kind, line)?;
-        // The log of a test that was killed may end in the middle of an event.
-        let is_incomplete =
-            value.is_none() && (kind == EventType::Invoke || !rest.trim().is_empty());
-        if is_incomplete && !text.ends_with('\n') && !events.is_empty() {
+        let name = &name[1..];
+        let needs_value = kind == EventType::Invoke
+            || returns_value(name)
+            || argument_count(name).is_none()
+            || !rest.trim().is_empty();
+        if may_be_cut && needs_value && value.is_none() {
+            events.cut_line = Some(line);
             break;
         }
 
@@ -157,7 +170,7 @@ pub fn read_events<'a>(
         if is_used && value.is_none() {
             reject_malformed(rest.trim_start_matches(is_separator), line)?;
         }
-        let name = name[1..].into();
+        let name = name.into();
         events.push(JepsenEvent {
             line,
             process,
@@ -169,6 +182,15 @@ pub fn read_events<'a>(
         })?;
     }
     Ok(())
+}
+
+/// True if a line has only a process, or a process and then a keyword.
+fn begins_like_event(line: &str) -> bool {
+    let Some((process, rest)) = field(line) else { return false };
+    match field(rest) {
+        Some((kind, _)) => kind.starts_with(':'),
+        None => parse_number(process).is_some(),
+    }
 }
 
 /// Fails if a line that was not understood is an invocation, because skipping a client's operations

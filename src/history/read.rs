@@ -6,8 +6,8 @@ use super::events::{EventPairer, JepsenEvent};
 use super::failure::{FailedOperation, FailureKind};
 use super::source::{JsonOperations, RawHistory, RawOperation, key_name, line_error};
 use super::{
-    DataModelKind, FileKind, HistoryError, MAX_FILE_BYTES, RecordedHistory, TimeBase, TypedHistory,
-    log, textbook,
+    ConsistencyVerdict, DEFAULT_LIMIT, DataModelKind, FileKind, HistoryError, MAX_FILE_BYTES,
+    RecordedHistory, TimeBase, TypedHistory, log, textbook,
 };
 use bivalent_consistency::{
     Bag, DataModel, GrowOnlySet, History, Lock, Operation, OwnedLock, Queue, Register,
@@ -87,11 +87,27 @@ fn interpret(
         return Err(HistoryError::Transactions { line: transaction.line });
     }
     // The pairs of a versioned store are values with their versions.
-    if !is_versioned(&source.entries) {
-        source.take_keys_from_results()?;
-    }
+    let has_versions = is_versioned(&source.entries);
+    let ambiguity = if has_versions { None } else { source.take_keys_from_results() };
     source.split_keys()?;
     take_initial(&mut source);
+    let record = in_model(source, model);
+
+    // An order that explains one register of pairs also explains a register for each key.
+    let is_valid = |record: &RecordedHistory| {
+        matches!(record.linearizable(DEFAULT_LIMIT), ConsistencyVerdict::Yes { .. })
+    };
+    match ambiguity {
+        Some(error) if !record.as_ref().is_ok_and(is_valid) => Err(error),
+        _ => record,
+    }
+}
+
+/// Builds the history in the given data model, or else in the one that the file names or implies.
+fn in_model(
+    mut source: RawHistory,
+    model: Option<DataModelKind>,
+) -> Result<RecordedHistory, HistoryError> {
     let parse_model = |name: EdnForm| {
         let named = name.as_name().map(|name| name.trim().to_lowercase());
         let model = named.as_deref().and_then(DataModelKind::named);
@@ -280,6 +296,7 @@ fn build_history<O: DataModel<Action: FileCodec>>(
         is_untimed: source.is_untimed,
         assumes_queue: source.assumes_queue,
         is_reordered: source.is_reordered,
+        cut_line: source.cut_line,
         ..RecordedHistory::empty(model)
     };
     let enqueued = entries.iter().filter(|entry| entry.action.name == "enqueue").count();
@@ -297,11 +314,13 @@ fn build_history<O: DataModel<Action: FileCodec>>(
         if returns_previous {
             raw.before = raw.result.clone().filter(|answer| *answer != EdnForm::Nil).map(Box::new);
         }
-        let failure = |kind| FailedOperation { line, index, client, object, start, kind };
+        let failure = |kind| FailedOperation { line, index, client, object, start, end, kind };
         record.failures.extend(FailureKind::from_operation(model, &raw, has_failed).map(failure));
         if has_failed {
+            record.failed_count += 1;
             continue;
         }
+        record.operation_count += 1;
 
         // One drain with unknown outcome stands for all: it was invoked first and may have dequeued
         // everything.

@@ -33,6 +33,8 @@ pub struct RawHistory<'a> {
     pub assumes_queue: bool,
     /// True if the writes could have keys, but their pairs were taken for values.
     pub assumes_pairs: bool,
+    /// The last line of a log, if it was skipped because it is cut.
+    pub cut_line: Option<usize>,
 }
 
 /// An operation as read from a file.
@@ -85,6 +87,18 @@ impl<'a> RawOperation<'a> {
         let has_no_key = self.key.is_none() && matches!(argument, None | Some(EdnForm::Nil));
         // A list of two lists is what a set of pairs returns.
         (self.is_read() && has_no_key && key.as_list().is_none()).then_some(key)
+    }
+
+    /// True if the operation has a pair that is more likely a key with its value than one value: it
+    /// begins with a name, ends with nil, or is `[k [a b]]` in a compare-and-set.
+    fn suggests_key(&self) -> bool {
+        let RawAction { name, argument, result, .. } = &self.action;
+        let pair = if self.is_read() { result } else { argument };
+        match pair.as_ref().and_then(EdnForm::as_list) {
+            Some([first, ..]) if name == "cas" => first.as_list().is_none(),
+            Some([first, second]) => first.as_name().is_some() || *second == EdnForm::Nil,
+            _ => false,
+        }
     }
 
     /// True if the operation is a transaction, by its name or by its value.
@@ -167,24 +181,23 @@ impl RawHistory<'_> {
     }
 
     /// Handles reads that are invoked without a key and return a pair, while all updates have pairs.
+    /// If all pairs begin alike, that is their key. Otherwise each pair is one value of one register.
     ///
-    /// # Errors
-    /// Returns an error if the pairs begin differently. They may then be the values of one register
-    /// or of several, which have different verdicts.
-    pub fn take_keys_from_results(&mut self) -> Result<(), HistoryError> {
+    /// Returns the error for a violation, if the pairs look like keys with their values. The
+    /// history of several registers might then have another verdict.
+    pub fn take_keys_from_results(&mut self) -> Option<HistoryError> {
         let effective = || self.entries.iter().filter(|entry| !entry.is_void());
         let updates = || effective().filter(|entry| !entry.is_read());
-        let Some(late) = effective().find(|entry| entry.key_in_result().is_some()) else {
-            return Ok(());
-        };
+        let late = effective().find(|entry| entry.key_in_result().is_some())?;
         if !self.is_from_events() || !updates().all(RawOperation::has_key_in_value) {
-            return Ok(());
+            return None;
         }
 
         let written = updates().filter_map(|it| it.action.argument.as_ref()?.as_list()?.first());
         let read = effective().filter_map(RawOperation::key_in_result);
         if BTreeSet::from_iter(written.chain(read).map(key_name)).len() > 1 {
-            return Err(line_error(late.line, EARLY_KEY, Some(&EdnForm::Nil)));
+            let error = line_error(late.line, EARLY_KEY, Some(&EdnForm::Nil));
+            return effective().any(RawOperation::suggests_key).then_some(error);
         }
 
         if effective().all(|entry| entry.has_key_in_value() || entry.key_in_result().is_some()) {
@@ -194,7 +207,7 @@ impl RawHistory<'_> {
                 }
             }
         }
-        Ok(())
+        None
     }
 
     /// Extracts keys from the values if every operation that matters has one there.
@@ -306,6 +319,11 @@ const TIME: Phrase = phrase!("a time from 0 to 1e20", " 0 到 1e20 之间的时�
 const DO: Phrase = phrase!("\"do\" with a name", " \"do\" 和一个名称");
 const CLIENT: Phrase =
     phrase!("\"client\" with a number or a name", " \"client\" 和一个编号或名称");
+const RESULT: Phrase =
+    phrase!("\"value\" with the result of the operation", " \"value\" 和该操作的返回值");
+
+/// The fields of an operation besides its client, name and value.
+const OTHER_FIELDS: [&str; 7] = ["start", "end", "key", "index", "error", "was_set", "before"];
 
 /// Collects the operations of Bivalent's JSON format, each with its start and end time.
 #[derive(Default)]
@@ -348,6 +366,14 @@ impl<'a> JsonOperations<'a> {
         let client = map.take("client").ok_or_else(|| line_error(line, CLIENT, None))?;
         let client = self.clients.intern(&client, line, CLIENT)?;
         let value = map.take("value");
+        // Exports omit a result that is unknown. But beside an unknown field, it is probably misspelt.
+        let lacks_result = action::returns_value(&name) && end.is_some() && value.is_none();
+        let is_known =
+            |field: &EdnForm| field.as_name().is_some_and(|it| OTHER_FIELDS.contains(&it));
+        if lacks_result && let Some((field, _)) = map.fields.iter().find(|it| !is_known(&it.0)) {
+            return Err(line_error(line, RESULT, Some(field)));
+        }
+
         let (key, value) = match (map.take("key"), &value) {
             // A compare-and-set may list its key before the expected and the new value.
             (None, Some(EdnForm::List(items))) if name == "cas" && items.len() == 3 => split(value),

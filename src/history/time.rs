@@ -2,11 +2,13 @@
 
 use super::edn::EdnForm;
 use super::number::canonical_spelling;
+use chrono::DateTime;
 use std::fmt;
 
 /// The number of decimal places that are read. The rest of 128 bits holds any time of 64 bits.
 const DECIMALS: usize = 18;
 const UNIT: i128 = 10_i128.pow(DECIMALS as u32);
+const NANOSECOND: i128 = UNIT / 1_000_000_000;
 
 /// A time as a fixed-point number.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -21,13 +23,29 @@ impl Time {
         }
     }
 
-    /// Reads a date such as `2026-01-31T10:00:00.5Z` as a number that sorts like it.
-    pub fn of_date(form: &EdnForm) -> Option<Self> {
-        let text = form.as_name()?;
-        let (date, clock) = text.split_once(['T', ' ']).unwrap_or(("", text));
-        let without_zone =
-            clock.split(['Z', '+', '-', ' ']).next().filter(|it| it.contains(':'))?;
-        Self::read(&[date, without_zone].concat().replace(['-', '/', ':'], "").replace(',', "."))
+    /// Reads a date such as `2026-01-31T10:00:00.5+01:00` as seconds since 1970. Also returns true
+    /// if it names its zone. One without a zone is taken for UTC, and one without a day for the first.
+    pub fn of_date(text: &str) -> Option<(Self, bool)> {
+        let (day, rest) = match text.split_once(|c: char| c == 'T' || c.is_whitespace()) {
+            Some((day, rest)) if !day.contains(':') => (day.replace('/', "-"), rest),
+            _ => ("1970-01-01".to_owned(), text),
+        };
+        let zone = rest.trim_start_matches(|c: char| c.is_ascii_digit() || ":.,".contains(c));
+        let clock = rest[..rest.len() - zone.len()].replace(',', ".");
+
+        // Loggers write `+0100 CET` and `+01:00[Europe/Paris]` for the `+01:00` of RFC 3339.
+        let zone = zone.split_whitespace().next().and_then(|zone| zone.split('[').next());
+        let offset = match zone.unwrap_or("Z") {
+            "UTC" | "GMT" => "Z".to_owned(),
+            offset if let Some((hours, minutes)) = offset.split_at_checked("+01".len()) => {
+                format!("{hours}:{:0<2}", minutes.trim_prefix(':'))
+            }
+            offset => offset.to_owned(),
+        };
+
+        let date = DateTime::parse_from_rfc3339(&format!("{day}T{clock}{offset}")).ok()?;
+        let fraction = i128::from(date.timestamp_subsec_nanos()) * NANOSECOND;
+        Some((Self(i128::from(date.timestamp()) * UNIT + fraction), zone.is_some()))
     }
 
     fn read(text: &str) -> Option<Self> {

@@ -12,6 +12,7 @@ const END_CHARS: usize = 40;
 pub(super) fn format_value(value: &Value) -> String {
     match value {
         Value::Number(number) => number.to_string(),
+        Value::Literal(spelling) => spelling.to_string(),
         Value::EmptyString => quoted(""),
         Value::Text(text) if text.is_empty() => "nil".to_owned(),
         Value::Text(text)

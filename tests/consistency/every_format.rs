@@ -405,7 +405,9 @@ fn events_in_a_true_order_get_the_verdicts_of_the_original() {
 
             let found = in_command(&text, &initial);
             let is_ambiguous = has_late_keys && !has_key_field;
-            if !(is_ambiguous && found.as_ref().is_err_and(|error| error.contains("[key nil]"))) {
+            // If the pairs are valid as values, the history has no keys to give initial values to.
+            let is_refusal = |error: &String| error.contains("[key nil]") || error.contains("x=1");
+            if !(is_ambiguous && found.as_ref().is_err_and(is_refusal)) {
                 let kind = if has_late_keys { "late keys" } else { "events" };
                 faults.expect(kind, &format!("{text}{initial}"), found, &right);
             }

@@ -5,7 +5,7 @@ use bivalent::history::{
     ConsistencyModel, ConsistencyVerdict, DEFAULT_LIMIT, RecordedHistory, read,
 };
 use bivalent::session::{Document, import, json, open};
-use bivalent::wire::{Answer, VerdictStatus};
+use bivalent::wire::{Answer, HistoryView, VerdictStatus};
 use bivalent::words::{Language, LocalizedError};
 use std::fs;
 use std::path::Path;
@@ -21,14 +21,19 @@ fn record(text: &str) -> RecordedHistory {
     read(text, None).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-/// Returns the explanation of the linearizability verdict, after checking that the page gives the same.
-fn why(text: &str) -> String {
-    let why = record(text).judge(ConsistencyModel::Linearizable, DEFAULT_LIMIT, ENGLISH).why;
-    let Answer::History(lab) = Document::import(text).expect("the page opens it").view(ENGLISH)
+/// Opens a file or a link in the page.
+fn view(text: &str) -> HistoryView {
+    let Answer::History(view) = Document::import(text).expect("the page opens it").view(ENGLISH)
     else {
         panic!("not opened as a history: {text}")
     };
-    assert_eq!(lab.properties[0].why, why);
+    *view
+}
+
+/// Returns the explanation of the linearizability verdict, after checking that the page gives the same.
+fn why(text: &str) -> String {
+    let why = record(text).judge(ConsistencyModel::Linearizable, DEFAULT_LIMIT, ENGLISH).why;
+    assert_eq!(view(text).properties[0].why, why);
     why
 }
 
@@ -103,10 +108,186 @@ fn log_layouts_of_all_jepsen_versions_are_read() {
 }
 
 #[test]
-fn truncated_log_is_judged_without_its_last_event() {
-    let log = case("jepsen-console.log");
-    let cut = format!("{log}INFO jepsen.util 0\t:invoke\t:write\t[0");
-    assert_eq!(why(&cut), why(&log));
+fn truncated_log_is_judged_without_its_last_event_and_says_so() {
+    for prefix in ["", "INFO jepsen.util - "] {
+        let line = |event: &str| format!("{prefix}{event}\n");
+        let log =
+            ["0 :invoke :write 1", "0 :ok :write 1", "1 :invoke :read nil"].map(line).concat();
+        assert!(record(&log).conventions(ENGLISH).is_empty());
+
+        for last in ["1 :ok :read ", "2 :invoke :write [0"] {
+            for end in 1..=last.len() {
+                let cut = format!("{log}{prefix}{}", &last[..end]);
+                let Ok(record) = read(&cut, None) else { continue };
+                assert_eq!(why(&cut), why(&log), "{cut}");
+                assert!(record.conventions(ENGLISH).concat().contains("line 4"), "{cut}");
+                assert!(view(&cut).about.contains("middle of line 4"), "{cut}");
+            }
+            assert!(read(&format!("{log}{prefix}{last}"), None).is_ok(), "{last}");
+        }
+    }
+}
+
+#[test]
+fn completed_operation_without_its_result_is_refused() {
+    for name in ["read", "get", "dequeue", "drain"] {
+        let event = |kind| format!("{{:process 0, :type :{kind}, :f :{name}, :val 1}}\n");
+        let columns = format!("0 :invoke :{name} nil\n0 :ok :{name}\n");
+        for text in [event("invoke") + &event("ok"), columns] {
+            let error = read(&text, None).expect_err(&text).to_string();
+            assert!(error.starts_with("line 2: expected the :value"), "{error}");
+        }
+        assert_eq!(why(&(event("invoke") + &event("info"))), YES);
+    }
+    assert_eq!(why("0 :invoke :write 1\n0 :ok :write\n"), YES);
+
+    let own = |more| format!(r#"{{"client": 0, "start": 0, "end": 1, "do": "read"{more}}}"#);
+    assert!(read(&own(r#", "val": 1"#), None).is_err_and(|it| it.to_string().contains("`val`")));
+    assert_eq!(why(&own("")), YES);
+}
+
+/// Writes a write of 1 and then a read of nil, which is valid only if it overlaps the write.
+fn dated(times: [&str; 4]) -> String {
+    let events = ["0 :type :invoke :f :write :value 1", "0 :type :ok :f :write :value 1"];
+    let read = ["1 :type :invoke :f :read :value nil", "1 :type :ok :f :read :value nil"];
+    let line = |(event, time)| format!("{{:process {event} :time \"{time}\"}}\n");
+    events.into_iter().chain(read).zip(times).map(line).collect()
+}
+
+#[test]
+fn dates_are_compared_with_their_zones() {
+    for spelling in [
+        "2026-03-01T00:00:SSZ",
+        "2026-03-01T01:00:SS.25+01:00",
+        "2026-02-28T19:00:SS-05:00",
+        "2026-03-01 05:30:SS,5+0530",
+        "2026-03-01 08:00:SS+08",
+        "2026/03/01\u{a0}00:00:SS UTC",
+        "2026-03-01 01:00:SS.123456789 +0100 CET",
+        "2026-03-01T01:00:SS+01:00[Europe/Paris]",
+    ] {
+        for (second, overlaps) in [("10", true), ("30", false)] {
+            let [start, end] = [second, "40"].map(|second| spelling.replace("SS", second));
+            let text = dated(["2026-03-01T00:00:00Z", "2026-03-01T00:00:20Z", &start, &end]);
+            assert_eq!(why(&text) == YES, overlaps, "{text}");
+        }
+    }
+
+    for day in ["", "2026-03-01 "] {
+        let times = ["00", "20", "10", "40"].map(|second| format!("{day}10:00:{second}"));
+        assert_eq!(why(&dated(times.each_ref().map(String::as_str))), YES, "{day}");
+    }
+}
+
+#[test]
+fn date_that_cannot_be_placed_is_refused() {
+    const FIRST: &str = "2026-03-01T00:00:00Z";
+    for (date, expected) in [
+        ("2026-03-01 00:00:01", "a time zone in every :time or in none"),
+        ("2026-03-01 00:00:01 CET", "a :time that is a number or a date"),
+        ("01/03/2026 00:00:01Z", "a :time that is a number or a date"),
+        ("2026-02-30T00:00:01Z", "a :time that is a number or a date"),
+    ] {
+        let error = read(&dated([FIRST, date, date, date]), None).expect_err(date).to_string();
+        assert!(error.starts_with(&format!("line 2: expected {expected}")), "{error}");
+    }
+}
+
+#[test]
+fn string_differs_from_what_it_spells_except_in_a_key_value_store() {
+    for plain in ["4", "1.5", "true"] {
+        let string = format!("\"{plain}\"");
+        for (stored, found) in [plain, &string].map(|it| [(it, plain), (it, &*string)]).concat() {
+            for [store, find] in [["write ", "read "], ["enqueue ", "dequeue "], ["put ", "get "]] {
+                let text = history(&[&format!("ok {store}{stored}"), &format!("ok {find}{found}")]);
+                let why = why(&text);
+                if stored == found || store == "put " {
+                    assert_eq!(why, YES, "{text}");
+                    continue;
+                }
+
+                let difference = format!("{string} is a string, and differs from {plain}.");
+                assert!(why.ends_with(&difference), "{text}\n{why}");
+                assert_eq!(view(&view(&text).link).properties[0].status, VerdictStatus::Violated);
+                assert_eq!(self::why(&record(&text).json()), why, "{text}");
+            }
+        }
+    }
+
+    let text = history(&["ok write 4", "ok read \"4\""]);
+    assert_eq!(view(&view(&text).link).properties[0].why, why(&text));
+    for operations in [["ok add 4", "ok read \"4\""], ["ok add 4", "ok read #{\"4\"}"]] {
+        assert!(why(&history(&operations)).ends_with("differs from 4."), "{operations:?}");
+    }
+    assert!(why(&history(&["ok read \"0\""])).ends_with("if the initial value is \"0\"."));
+}
+
+#[test]
+fn pairs_are_values_unless_keys_could_explain_a_violation() {
+    for (first, second, found, expected) in [
+        ("[0 1]", "[1 1]", "[1 1]", YES),
+        ("[0 1]", "[1 1]", "[0 1]", "had overwritten it"),
+        ("[\"a\" 1]", "[\"b\" 2]", "[\"b\" 2]", YES),
+        ("[\"a\" 1]", "[\"b\" 2]", "[\"a\" 1]", "expected [key nil]"),
+        ("[0 1]", "[1 1]", "[2 nil]", "expected [key nil]"),
+    ] {
+        let operations =
+            [format!("ok write {first}"), format!("ok write {second}"), format!("ok read {found}")];
+        let text = history(&operations.each_ref().map(String::as_str));
+        let answer = read(&text, None).map_or_else(|error| error.to_string(), |_| why(&text));
+        assert!(answer.contains(expected), "{text}\n{answer}");
+    }
+}
+
+#[test]
+fn picture_and_link_of_an_aborted_read_have_the_failed_write_and_no_arrows() {
+    const REASON: &str = "whose write had failed.";
+    for operations in [
+        &["ok write 1", "fail write 3", "ok read 3"][..],
+        &["ok write 1", "fail write 3", "ok read 3", "ok write 3"],
+        &["fail write 3", "ok cas [3 4]", "ok write 3"],
+        &["fail write [:a 3000]", "ok write [:b 3000]", "ok read [:a 3000]"],
+        &["fail append \"x\"", "ok get \"x\""],
+    ] {
+        // The padding makes the picture an excerpt.
+        for padding in [0, 70] {
+            let last = operations.last().expect("it has operations");
+            let more = if last.contains("get") { "ok put \"y\"" } else { operations[0] };
+            let more = more.replace("fail", "ok").replace('3', "5");
+            let text = history(&[operations, &vec![more.as_str(); padding]].concat());
+            assert!(why(&text).contains(REASON), "{text}");
+
+            let opened = view(&text);
+            for shown in [view(&opened.link), opened] {
+                let verdict = &shown.properties[0];
+                let marked = verdict.conflict.iter().map(|it| &shown.operations[*it as usize]);
+                assert_eq!(Vec::from_iter(marked.map(|it| it.has_failed)), [false, true], "{text}");
+                assert!(verdict.why.contains(REASON) && verdict.arrows.is_empty(), "{verdict:?}");
+                assert_eq!(shown.total as usize, record(&text).operation_count(), "{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn failed_write_in_a_link_can_stand_anywhere_and_is_never_ordered() {
+    let shown = view("#v1/history?ops=0.fw3.0-4;1.w1.0-4;2.r1.6-9&order=0-1-2");
+    assert_eq!(shown.operations[0].description, "client 0 failed to write 3");
+    assert_eq!(shown.operations[2].description, "client 2 read 1");
+    assert_eq!(shown.properties[0].order, [1, 2]);
+    assert_eq!(shown.properties[2].status, VerdictStatus::Holds);
+}
+
+#[test]
+fn description_counts_the_checked_operations_and_names_the_lines_of_a_violation() {
+    let operations = [&["fail write 9", "ok write 2", "ok read 1"][..], &["ok write 1"; 70]];
+    let text = history(&["ok write 1"].into_iter().chain(operations.concat()).collect::<Vec<_>>());
+    let expected = "All 73 operations of the file were checked, not counting 1 that failed. \
+                    The contradiction is at line 1, line 5 and line 7.";
+    assert_eq!(view(&text).about, expected);
+
+    let drained = record(&history(&["ok enqueue 1", "ok enqueue 2", "ok drain [1 2]"]));
+    assert_eq!(drained.operation_count(), 3);
 }
 
 #[test]
@@ -131,7 +312,9 @@ fn value_of_a_failed_write_is_the_initial_value_only_if_it_is_zero_and_was_read_
     const ZERO: &str = "if the initial value is 0.";
     for (operations, expected) in [
         (&["fail write 0", "ok read 0"][..], "client 1 read 0, whose write had failed."),
-        (&["fail cas [1 0]", "ok read 0"], "client 1 read 0, whose write had failed."),
+        (&["fail cas [1 0]", "ok read 0"], ZERO),
+        (&["fail cas [1 0]", "ok read 0", "ok write 0"], ZERO),
+        (&["fail cas [1 7]", "ok read 7"], "client 1 read 7, which no client wrote."),
         (&["ok read 0", "fail write 0"], ZERO),
         (&["ok read 7", "fail write 7"], "client 0 read 7, which no client wrote."),
         (&["ok read 0", "fail cas [1 0]", "ok read 0"], ZERO),
@@ -242,9 +425,16 @@ fn fields_that_contradict_each_other_are_refused() {
 }
 
 #[test]
-fn initial_values_with_an_unknown_key_or_another_form_are_refused() {
-    let record = record(&history(&["ok read [:a 1]"]));
-    for initial in ["b=1", "a=", "=1", "1 2", "a=1, 2", "[1"] {
+fn initial_values_are_read_whole_or_refused() {
+    let keyless = record(&history(&["ok read 1"]));
+    assert!(keyless.beginning_with("a=1").is_err());
+
+    let record = record(&history(&["ok read [:a 1]", "ok read [:b \"2;\"]"]));
+    for initial in ["a=1;b=\"2;\"", "a\u{a0}=\u{a0}1,\u{a0}b=\"2;\", unused=0"] {
+        let given = record.clone().beginning_with(initial).expect(initial);
+        assert_eq!(given.judge(ConsistencyModel::Linearizable, DEFAULT_LIMIT, ENGLISH).why, YES);
+    }
+    for initial in ["a=", "=1", "1 2", "a=1, 2", "[1", "a=1, b=[2", "a=1，b=2"] {
         let error = record.clone().beginning_with(initial).expect_err(initial).to_string();
         assert!(error.contains("as in x=1,y=2"), "{error}");
     }

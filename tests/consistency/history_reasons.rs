@@ -109,9 +109,9 @@ fn interleaved_values_are_explained_by_their_operations() {
 }
 
 #[test]
-fn editor_marks_as_many_operations_as_it_counts() {
+fn editor_marks_the_operations_that_the_command_lists() {
     let verdict = verdict("0.e1.0-1;1.e2.2-4;0.d2.3-5", "linearizable", Language::English);
-    assert!(verdict.why.contains("these 3 operations"), "{}", verdict.why);
+    assert!(verdict.why.contains("these operations"), "{}", verdict.why);
     assert_eq!(verdict.conflict, [0, 1, 2]);
 }
 

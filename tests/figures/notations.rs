@@ -131,7 +131,6 @@ fn lines_that_a_notation_reads_get_no_warning() {
         format!("bug: none\n{TABLE}"),
         format!("init: x = 0\n{HISTORY}"),
         format!("initially: 0\n{HISTORY}"),
-        format!("default: x = 5\n{HISTORY}"),
         format!("time: ---->\n{HISTORY}"),
         "send: ping\na {\"a\":1}\nreceive: ping\nb {\"a\":1, \"b\":1}\n".to_owned(),
     ] {

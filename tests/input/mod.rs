@@ -2,6 +2,7 @@
 
 mod exam_notation;
 mod hostile;
+mod initial_values;
 mod links;
 mod salvaged_links;
 mod traces;

@@ -17,13 +17,15 @@ pub enum Value {
     /// A text. The empty text means "no value", which is nil in a register, and `""` in a store
     /// whose keys can be appended to.
     Text(Arc<str>),
+    /// Any other number, or a truth value, in its canonical spelling.
+    Literal(Arc<str>),
 }
 
 impl Value {
     /// Returns the length of a text in bytes; 0 for a number.
     fn length(&self) -> usize {
         match self {
-            Self::Number(_) | Self::EmptyString => 0,
+            Self::Number(_) | Self::EmptyString | Self::Literal(_) => 0,
             Self::Text(text) => text.len(),
         }
     }
@@ -32,7 +34,7 @@ impl Value {
     pub fn plus(&self, more: i64) -> Option<Value> {
         match self {
             Self::Number(number) => number.checked_add(more).map(Self::Number),
-            Self::EmptyString => None,
+            Self::EmptyString | Self::Literal(_) => None,
             Self::Text(text) => text.is_empty().then_some(Self::Number(more)),
         }
     }
@@ -47,7 +49,7 @@ impl Value {
     /// Returns the rest of a text after the prefix `start`.
     fn after(&self, start: &str) -> Option<&str> {
         match self {
-            Self::Number(_) | Self::EmptyString => None,
+            Self::Number(_) | Self::EmptyString | Self::Literal(_) => None,
             Self::Text(text) => text.strip_prefix(start),
         }
     }
@@ -259,7 +261,7 @@ impl Register {
             RegisterState::Other => false,
             RegisterState::Absent => match value {
                 Value::Number(number) => self.is_counter && *number == 0,
-                Value::EmptyString => false,
+                Value::EmptyString | Value::Literal(_) => false,
                 Value::Text(text) => text.is_empty(),
             },
             _ => *state == self.state_of(value),

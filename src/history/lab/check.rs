@@ -1,6 +1,7 @@
 //! Runs the consistency checkers on the history in the editor.
 
 use super::DrawnHistory;
+use crate::failure::{FailedOperation, FailureKind};
 use crate::{ConsistencyVerdict, OrderFlaw, RecordedHistory, TypedHistory};
 use bivalent_consistency::{
     DataModel, History, Lock, LockAction, Operation, Queue, QueueAction, Register, RegisterAction,
@@ -42,7 +43,25 @@ impl DrawnHistory {
         let letter = |of: u32| if most > 0 { object_name(of).to_string() } else { String::new() };
         let name = |of: u32| self.objects.get(of as usize).cloned().unwrap_or_else(|| letter(of));
         let record = RecordedHistory::of(operations, (0..=most).map(name).collect());
-        RecordedHistory { is_untimed: self.is_untimed, clients: self.clients.clone(), ..record }
+        let failures = all.iter().filter(|it| it.has_failed).map(failure).collect();
+        let clients = self.clients.clone();
+        RecordedHistory { is_untimed: self.is_untimed, clients, failures, ..record }
+    }
+
+    /// Returns the index that each operation has in [`Self::to_recorded`], where the failed ones
+    /// follow all others.
+    pub fn recorded_indices(&self) -> Vec<u32> {
+        let mut next = [0, self.checked_count()];
+        let take_next = |operation: &OperationView| {
+            let next = &mut next[usize::from(operation.has_failed)];
+            std::mem::replace(next, *next + 1)
+        };
+        self.operations.iter().map(take_next).collect()
+    }
+
+    /// Returns the number of operations that did not fail.
+    pub fn checked_count(&self) -> u32 {
+        self.operations.iter().filter(|it| !it.has_failed).count() as u32
     }
 
     pub fn verdicts(
@@ -54,7 +73,8 @@ impl DrawnHistory {
             return Vec::new();
         }
         let found = record.strong_verdicts(MAX_STATES);
-        let answer = |(question, verdict)| record.answer_for_drawing(question, verdict, language);
+        let indices = self.recorded_indices();
+        let answer = |(model, it)| record.answer_for_drawing(model, it, language).within(&indices);
         let mut verdicts: Vec<ConsistencyVerdictView> =
             record.strong_models().iter().copied().zip(&found).map(answer).collect();
         if !self.order.is_empty() {
@@ -69,13 +89,18 @@ impl DrawnHistory {
         record: &RecordedHistory,
         language: Language,
     ) -> ConsistencyVerdictView {
-        let order: Vec<usize> = self.order.iter().map(|index| *index as usize).collect();
-        let returned = (0..self.operations.len()).filter(|it| self.operations[*it].end.is_some());
+        let indices = self.recorded_indices();
+        let order = self.order.iter().map(|index| indices[*index as usize] as usize);
+        let order: Vec<usize> = order.filter(|index| *index < record.len()).collect();
+        let returned = (0..record.len()).filter(|index| record.operation(*index).end.is_some());
         let left = returned.filter(|index| !order.contains(index)).count();
         let describe = |index: usize| record.describe_operation(index, language);
         let flaw = record.flaw(&order);
         let (status, conflict) = match flaw {
-            Some(OrderFlaw::Answer(index)) => (VerdictStatus::Violated, vec![index as u32]),
+            Some(OrderFlaw::Answer(index)) => {
+                let place = indices.iter().position(|it| *it as usize == index);
+                (VerdictStatus::Violated, Vec::from_iter(place.map(|place| place as u32)))
+            }
             Some(OrderFlaw::Program(_)) => (VerdictStatus::Violated, Vec::new()),
             _ if left > 0 => (VerdictStatus::Pending, Vec::new()),
             _ => (VerdictStatus::Holds, Vec::new()),
@@ -167,8 +192,17 @@ fn value(item: &HistoryValue) -> Value {
     match item {
         HistoryValue::Nothing => Value::default(),
         HistoryValue::Number(number) => i64::from(*number).into(),
-        HistoryValue::Text(text) => text.as_str().into(),
+        // The names that a figure gives its values keep `4` and `"4"` apart.
+        HistoryValue::Text(text) if let Some(number) = plain_number(text) => number.into(),
+        HistoryValue::Text(text) => {
+            let quoted = text.strip_circumfix('"', '"').filter(|it| plain_number(it).is_some());
+            quoted.unwrap_or(text).into()
+        }
     }
+}
+
+fn plain_number(text: &str) -> Option<i64> {
+    text.parse().ok().filter(|number: &i64| number.to_string() == text)
 }
 
 fn history<O: DataModel>(
@@ -183,7 +217,17 @@ fn history<O: DataModel>(
         end: one.end.map(u64::from),
         action: action(one),
     };
-    History { object, operations: operations.iter().map(operation).collect() }
+    let checked = operations.iter().filter(|it| !it.has_failed);
+    History { object, operations: checked.map(operation).collect() }
+}
+
+fn failure(one: &OperationView) -> FailedOperation {
+    let kind = match one.kind {
+        OperationKind::Write => FailureKind::Write(value(&one.value)),
+        _ => FailureKind::Append(one.value.to_string().as_str().into()),
+    };
+    let (start, end) = (one.start.into(), one.end.map(u64::from));
+    FailedOperation { line: 0, index: 0, client: one.client, object: one.of, start, end, kind }
 }
 
 fn register_action(one: &OperationView) -> RegisterAction {

@@ -1,6 +1,7 @@
 //! Converts some operations of a file to those of the editor, whose values and times are small.
 
 use super::{DrawnHistory, MAX_OPERATIONS};
+use crate::failure::{FailedOperation, FailureKind};
 use crate::value_text::{format_value, visible, without_middle};
 use crate::{Action, RecordedHistory, TypedHistory};
 use bivalent_consistency::{LockAction, Operation, QueueAction, RegisterAction, Value};
@@ -17,6 +18,7 @@ pub struct ImportedOperation {
     kind: OperationKind,
     value: Value,
     expected: Value,
+    has_failed: bool,
 }
 
 impl ImportedOperation {
@@ -43,7 +45,18 @@ impl ImportedOperation {
             Action::Lock(LockAction::Release) => (OperationKind::Release, Value::default()),
             Action::Set(_) | Action::Versioned(_) => return None,
         };
-        Some(Self { client, object, start, end, kind, value, expected })
+        Some(Self { client, object, start, end, kind, value, expected, has_failed: false })
+    }
+
+    fn of_failure(failure: &FailedOperation) -> Self {
+        let FailedOperation { client, object, start, end, .. } = *failure;
+        let (kind, value) = match &failure.kind {
+            FailureKind::Write(value) => (OperationKind::Write, value.clone()),
+            FailureKind::Append(part) => (OperationKind::Append, Value::Text(part.clone())),
+            FailureKind::Absent => (OperationKind::Read, Value::default()),
+        };
+        let expected = Value::default();
+        Self { client, object, start, end, kind, value, expected, has_failed: true }
     }
 
     /// Returns the operation's text as sentences quote it and as `drawn` abbreviates it, if those differ.
@@ -69,13 +82,15 @@ impl ImportedOperation {
     }
 }
 
-/// Converts the operations to the editor's kinds. Empty if the editor does not support the data
-/// model.
+/// Converts the operations to the editor's kinds, followed by the failed ones. Empty if the editor
+/// does not support the data model.
 pub fn imported_operations(record: &RecordedHistory) -> Vec<ImportedOperation> {
-    if matches!(record.operations, TypedHistory::Bag(_) | TypedHistory::OwnedLock(_)) {
+    use TypedHistory::{Lock, Queue, Register};
+    if !matches!(record.operations, Register(_) | Queue(_) | Lock(_)) {
         return Vec::new();
     }
-    (0..record.len()).filter_map(|index| ImportedOperation::of(&record.operation(index))).collect()
+    let checked = (0..record.len()).filter_map(|it| ImportedOperation::of(&record.operation(it)));
+    checked.chain(record.failures.iter().map(ImportedOperation::of_failure)).collect()
 }
 
 /// Operations of a file as the editor draws them.
@@ -116,6 +131,7 @@ impl Drawing {
                 kind: one.kind,
                 value: mapping.item(&one.value)?,
                 expected: mapping.item(&one.expected)?,
+                has_failed: one.has_failed,
                 ..OperationView::default()
             };
             OperationView::read(&view.text())
@@ -130,7 +146,11 @@ impl Drawing {
         }
         let mut figure = Figure::default();
         if let ValueMapping::Ranks(values) = &mapping {
-            figure.values = (1..).zip(short_names(values.iter().map(text).collect())).collect();
+            let name = |value: &Value| match value {
+                Value::Text(_) if has_twin(value, values) => format_value(value),
+                _ => text(value),
+            };
+            figure.values = (1..).zip(short_names(values.iter().map(name).collect())).collect();
         }
         Some(Self { history, figure })
     }
@@ -192,6 +212,7 @@ impl ValueMapping {
         // The editor appends only to letters.
         let fits = |value: &&Value| {
             unchanged(value).is_some_and(|it| !has_appends || it.number().is_none())
+                && !has_twin(value, values.iter().copied())
         };
         if values.iter().all(fits) {
             return Some(Self::Unchanged);
@@ -238,6 +259,11 @@ impl ValueMapping {
     }
 }
 
+/// True if another value differs from this one only by its quotation marks.
+fn has_twin<'a>(value: &Value, all: impl IntoIterator<Item = &'a Value>) -> bool {
+    all.into_iter().any(|other| other != value && text(other) == text(value))
+}
+
 /// Converts a value for the editor if it can be drawn unchanged.
 pub fn unchanged(value: &Value) -> Option<HistoryValue> {
     let text = text(value);
@@ -248,6 +274,6 @@ fn text(value: &Value) -> String {
     match value {
         Value::Number(number) => number.to_string(),
         Value::EmptyString => "\"\"".to_owned(),
-        Value::Text(text) => text.to_string(),
+        Value::Text(text) | Value::Literal(text) => text.to_string(),
     }
 }

@@ -136,7 +136,7 @@ impl DrawnHistory {
         for one in &mut self.operations {
             let asks = one.kind.asks() || one.kind == OperationKind::Release;
             one.kind = object.operation_kinds()[usize::from(asks)];
-            one.expected = HistoryValue::Nothing;
+            (one.expected, one.has_failed) = (HistoryValue::Nothing, false);
             match (one.kind.has_value(), &one.value) {
                 (true, HistoryValue::Nothing) if !asks => one.value = HistoryValue::Number(1),
                 (false, _) => one.value = HistoryValue::Nothing,

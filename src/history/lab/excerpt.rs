@@ -20,7 +20,7 @@ const VIOLATED: &str = ".violated";
 /// The facts that an excerpt keeps about its file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Excerpt {
-    /// The number of operations in the file.
+    /// The number of operations in the file that did not fail.
     pub total: u64,
     /// True if the file violates the strongest model that applies, for the same reason as the excerpt.
     pub shows_violation: bool,
@@ -42,8 +42,8 @@ impl Excerpt {
         let total = group_digits(self.total);
         say!(
             language,
-            "The file has {total} operations. Open it to check all of them.",
-            "文件共有 {total} 个操作。打开原始文件，即可全部检查。"
+            "The file has {total} operations to check. Open it to check all of them.",
+            "文件中有 {total} 个操作需要检查。打开原始文件，即可全部检查。"
         )
     }
 

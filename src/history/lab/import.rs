@@ -4,11 +4,10 @@
 use super::drawing::{self, Drawing, ImportedOperation};
 use super::excerpt::Excerpt;
 use super::{DrawnHistory, HistoryEditor, MAX_OPERATIONS, check};
-use crate::describe::{ASSUMED_PAIRS, REORDERED};
 use crate::{ConsistencyModel, ConsistencyVerdict, Evidence, RecordedHistory, TimeBase};
 use bivalent_consistency::ConflictReason;
 use bivalent_wire::link::figure::Figure;
-use bivalent_wire::words::{Language, Phrase, group_digits};
+use bivalent_wire::words::{Language, Phrase, group_digits, list};
 use bivalent_wire::{ConsistencyVerdictView, OrderArrow, VerdictStatus, phrase, say};
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
@@ -25,6 +24,9 @@ const PREFIX_OPERATIONS: usize = 8;
 /// The maximum number of operations in an excerpt that adds the origins of its values to a reason.
 const MAX_WITH_SOURCES: usize = 10;
 
+/// The maximum number of drawn operations whose lines a description lists.
+const MAX_POSITIONS: usize = 6;
+
 pub const FILE_TITLE: Phrase = phrase!("A history from a file", "来自文件的历史");
 
 /// An imported history with its verdicts, which cover all operations even if few are drawn.
@@ -32,7 +34,7 @@ pub const FILE_TITLE: Phrase = phrase!("A history from a file", "来自文件的
 pub struct ImportedHistory {
     record: Arc<RecordedHistory>,
     verdicts: Vec<ConsistencyVerdict>,
-    /// The drawn operations, as indices into the file's history.
+    /// The drawn operations, as indices into the file's history. A failed write may follow them.
     drawn: Vec<usize>,
     /// The quoted texts that are drawn with one letter per appended part, and those letters.
     abbreviations: BTreeMap<String, String>,
@@ -44,10 +46,9 @@ impl ImportedHistory {
     }
 
     pub fn description(&self, language: Language) -> String {
-        let extent = self.describe_extent(language);
-        let mut sentences = vec![extent.as_str()];
-        sentences.extend(self.record.assumes_pairs.then(|| ASSUMED_PAIRS.say(language)));
-        sentences.extend(self.record.is_reordered.then(|| REORDERED.say(language)));
+        let mut sentences = vec![self.describe_size(language)];
+        sentences.extend(self.describe_excerpt(language));
+        sentences.extend(self.record.remarks_on_file(language));
         sentences.join(language.gap())
     }
 
@@ -56,35 +57,63 @@ impl ImportedHistory {
         matches!(&self.verdicts[0], ConsistencyVerdict::No(it) if self.record.doubts_initial_values(it))
     }
 
-    /// Says how much of the file is checked and drawn.
-    fn describe_extent(&self, language: Language) -> String {
-        let all = group_digits(self.record.len() as u64);
-        let shown = self.drawn.len();
-        match &self.verdicts[0] {
-            _ if shown == self.record.len() => {
-                say!(language, "All {all} operations of the file.", "文件中的全部 {all} 个操作。")
+    /// True if all operations that did not fail are drawn.
+    fn is_whole(&self) -> bool {
+        self.drawn.iter().filter(|index| **index < self.record.len()).count() == self.record.len()
+    }
+
+    /// Says how many operations were checked.
+    fn describe_size(&self, language: Language) -> String {
+        let count = group_digits(self.record.operation_count() as u64);
+        match self.record.failed_count {
+            0 => say!(
+                language,
+                "All {count} operations of the file were checked.",
+                "文件中的 {count} 个操作都已检查。"
+            ),
+            failed => {
+                let failed = group_digits(failed as u64);
+                say!(
+                    language,
+                    "All {count} operations of the file were checked, not counting {failed} that failed.",
+                    "文件中的 {count} 个操作都已检查，另有 {failed} 个失败的操作不计在内。"
+                )
             }
-            _ if shown == 0 => say!(
-                language,
-                "The file has {all} operations. All were checked, and none are drawn.",
-                "文件有 {all} 个操作。全部都已检查，但没有画出。"
-            ),
-            ConsistencyVerdict::No(_) if shown == 1 => say!(
-                language,
-                "The file has {all} operations, and all were checked. This one shows the contradiction.",
-                "文件有 {all} 个操作，全部都已检查。这里的 1 个说明了矛盾所在。"
-            ),
-            ConsistencyVerdict::No(_) => say!(
-                language,
-                "The file has {all} operations, and all were checked. These {shown} show the contradiction.",
-                "文件有 {all} 个操作，全部都已检查。这里的 {shown} 个说明了矛盾所在。"
-            ),
-            _ => say!(
-                language,
-                "The file has {all} operations, and all were checked. The first {shown} are drawn.",
-                "文件有 {all} 个操作，全部都已检查。这里只画出最前面的 {shown} 个。"
-            ),
         }
+    }
+
+    /// Says which operations are drawn, unless all are.
+    fn describe_excerpt(&self, language: Language) -> Option<String> {
+        let shown = self.drawn.len();
+        if self.is_whole() {
+            return None;
+        }
+        if shown == 0 {
+            return Some(say!(language, "None are drawn.", "这里没有画出它们。"));
+        }
+        if !matches!(self.verdicts[0], ConsistencyVerdict::No(_)) {
+            return Some(say!(
+                language,
+                "The first {shown} are drawn.",
+                "这里只画出最前面的 {shown} 个。"
+            ));
+        }
+
+        // In a textbook's notation, a line has all operations of a client.
+        let has_positions =
+            shown <= MAX_POSITIONS && !matches!(self.record.time_base, TimeBase::Columns);
+        let positions = self.drawn.iter().filter_map(|it| self.record.position(*it, language));
+        let positions = has_positions.then(|| list(language, positions));
+        Some(match positions {
+            Some(positions) => {
+                say!(language, "The contradiction is at {positions}.", "矛盾出现在{positions}。")
+            }
+            None => say!(
+                language,
+                "Those that are drawn show the contradiction.",
+                "画出的操作说明了矛盾所在。"
+            ),
+        })
     }
 
     /// Returns the verdicts on the whole history, with indices translated to the drawn operations.
@@ -121,7 +150,11 @@ impl ImportedHistory {
     }
 
     fn drawn_clients(&self) -> BTreeSet<u32> {
-        self.drawn.iter().map(|index| self.record.client_number(*index)).collect()
+        let client = |index: &usize| match self.record.failure_at(*index) {
+            Some(failure) => failure.client,
+            None => self.record.client_number(*index),
+        };
+        self.drawn.iter().map(client).collect()
     }
 
     /// Returns the history with a figure's names for the drawn clients.
@@ -133,7 +166,7 @@ impl ImportedHistory {
 
     /// Describes the `nth` of the imported operations that the editor draws.
     pub fn describe_operation(&self, nth: usize, language: Language) -> Option<String> {
-        self.drawn.get(nth).map(|index| self.record.describe_operation(*index, language))
+        self.drawn.get(nth).map(|index| self.record.describe_drawn(*index, language))
     }
 
     /// Describes the operations that violate linearizability, or the linearization of a short
@@ -214,8 +247,14 @@ fn parts_to_draw(
         return Vec::new();
     }
 
-    let whole = (0..all.len()).collect();
+    let whole: BTreeSet<usize> = (0..record.len()).collect();
     match verdict {
+        ConsistencyVerdict::No(conflict)
+            if let Some((read, failed_write)) = record.aborted_read(conflict) =>
+        {
+            let reason = BTreeSet::from([read, failed_write]);
+            vec![&whole | &reason, reason]
+        }
         // A prefix of a linearization is itself linearizable.
         ConsistencyVerdict::Yes { order } => {
             vec![whole, order.iter().copied().take(PREFIX_OPERATIONS).collect()]
@@ -230,7 +269,7 @@ fn parts_to_draw(
             let core = || conflict.operations.iter().copied();
             let writes =
                 |index: &usize| core().any(|read| all[*index].may_have_written(&all[read]));
-            let with_writers = (0..all.len()).filter(writes).chain(core()).collect();
+            let with_writers = (0..record.len()).filter(writes).chain(core()).collect();
             vec![whole, with_writers, record.with_sources(&conflict.operations), core().collect()]
         }
         ConsistencyVerdict::Unknown { .. } => vec![whole],
@@ -277,12 +316,17 @@ impl ImportedHistory {
         let verdicts = drawn.strong_verdicts(check::MAX_STATES);
 
         // Even a whole drawing can lack something, such as the text that an append returned.
-        let is_whole = self.drawn.len() == self.record.len();
-        if is_whole && statuses(&drawn, &verdicts) == statuses(&self.record, &self.verdicts) {
+        if self.is_whole() && statuses(&drawn, &verdicts) == statuses(&self.record, &self.verdicts)
+        {
             return None;
         }
 
         let shows_violation = match (&self.verdicts[0], &verdicts[0]) {
+            (ConsistencyVerdict::No(of_file), ConsistencyVerdict::No(of_drawing))
+                if self.record.aborted_read(of_file).is_some() =>
+            {
+                drawn.aborted_read(of_drawing).is_some()
+            }
             (ConsistencyVerdict::No(of_file), ConsistencyVerdict::No(of_drawing)) => {
                 // Without a named reason, only the operations tell two conflicts apart.
                 let blamed: Vec<usize> =
@@ -300,7 +344,7 @@ impl ImportedHistory {
             }
             _ => false,
         };
-        Some(Excerpt { total: self.record.len() as u64, shows_violation })
+        Some(Excerpt { total: self.record.operation_count() as u64, shows_violation })
     }
 }
 

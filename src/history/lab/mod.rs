@@ -5,7 +5,7 @@
 //! link       = "#v1/history?ops=" operation *( ";" operation ) [ "&initial=" [ value ] *( "," [ value ] ) ]
 //!              [ "&order=" indices ] [ "&objects=" name *( "," name ) ] [ "&clients=" name *( "," name ) ] [ "&times=none" ]
 //!              [ "&excerpt=" count [ ".violated" ] ]
-//! operation  = client "." action "." start "-" [ end ]
+//! operation  = client "." [ "f" ] action "." start "-" [ end ]
 //! action     = ( "w" / "r" / "a" / "p" / "e" / "d" ) [ value ] / ( "c" / "x" ) value "-" value / "l" / "u"  [ "_" object ]
 //! edit       = [ "~" ] ( "add." operation / "set." index "." operation / "remove." index / "share." object /
 //!                        "order." indices / "initial." text )
@@ -13,7 +13,7 @@
 //! ```
 //!
 //! `1.w5.10-25` means that client 1 wrote 5 between times 10 and 25. Without an end the outcome is
-//! unknown. `initial` lists the registers' initial values (default: 0), and its last one is for all
+//! unknown, and with `f` a write or an append failed. `initial` lists the registers' initial values (default: 0), and its last one is for all
 //! further registers. An edit prefixed with `~` joins the previous undo group, so that one undo reverts a whole drag.
 
 mod check;

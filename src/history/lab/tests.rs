@@ -176,5 +176,7 @@ fn long_history_says_how_many_operations_are_drawn() {
 
     let long = view(200);
     assert_eq!((long.is_excerpt, long.operations.len()), (true, 8));
-    assert!(long.about.ends_with("200 operations, and all were checked. The first 8 are drawn."));
+    assert!(
+        long.about.ends_with("200 operations of the file were checked. The first 8 are drawn.")
+    );
 }

@@ -57,10 +57,11 @@ impl HistoryEditor {
         let imported = renamed.as_ref().or(self.file());
         let (properties, weaker) = self.verdicts(&record, imported, language);
         let told = |index| imported.and_then(|it| it.describe_operation(index, language));
+        let indices = self.current.recorded_indices();
         let operations =
             self.current.operations.iter().enumerate().map(|(index, operation)| OperationView {
                 description: told(index)
-                    .unwrap_or_else(|| record.describe_operation(index, language)),
+                    .unwrap_or_else(|| record.describe_drawn(indices[index] as usize, language)),
                 may_return: self.current.linearizable_results(index),
                 ..operation.clone()
             });
@@ -91,7 +92,7 @@ impl HistoryEditor {
                 .map_or_else(|| self.current.clients.clone(), ImportedHistory::drawn_client_names),
             is_drawn: !self.is_excerpt() || !self.current.operations.is_empty(),
             is_excerpt: self.is_excerpt(),
-            total: self.current.excerpt.map_or(self.current.operations.len() as u32, |excerpt| {
+            total: self.current.excerpt.map_or(self.current.checked_count(), |excerpt| {
                 u32::try_from(excerpt.total).unwrap_or(u32::MAX)
             }),
             listed: imported.map_or_default(|it| it.evidence_descriptions(language)),
@@ -168,7 +169,9 @@ impl HistoryEditor {
         }
 
         let mut strong = self.current.verdicts(record, language);
-        let mut weak = record.weak_verdicts(&strong, language);
+        let indices = self.current.recorded_indices();
+        let weak = record.weak_verdicts(&strong, language);
+        let mut weak: Vec<_> = weak.iter().map(|verdict| verdict.within(&indices)).collect();
         if let Some(excerpt) = self.current.excerpt {
             // Without operations, the type of the objects is unknown too.
             if record.is_empty() {

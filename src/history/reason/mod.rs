@@ -36,24 +36,18 @@ impl RecordedHistory {
         let listed = Vec::from_iter(self.with_sources(&conflict.operations));
         let writer = Writer { problem: &problem, listed: &listed, language };
         let reason = writer.cycle().or_else(|| writer.dead_end(&conflict.operations));
-        // Failed writes are listed too, but no order contains them.
-        let is_all = self.evidence(&conflict.operations, language).len() == listed.len();
-        let count = listed.len();
-        let these = match is_all {
-            true => say!(language, "these {count} operations", "这 {count} 个操作"),
-            false => say!(language, "these operations", "这些操作"),
-        };
-        let summary = match (count, problem.is_real_time()) {
+        // The sentence has no count, because a picture may need fewer operations than the list has.
+        let summary = match (listed.len(), problem.is_real_time()) {
             (1, _) => return reason.unwrap_or_else(|| writer.unexplained(listed[0])),
             (_, true) => say!(
                 language,
-                "No order of {these} respects real time and explains every result.",
-                "{these}无论如何排序，都无法既符合真实时间，又解释所有返回值。"
+                "No order of these operations respects real time and explains every result.",
+                "这些操作无论如何排序，都无法既符合真实时间，又解释所有返回值。"
             ),
             (_, false) => say!(
                 language,
-                "No order of {these} respects program order and explains every result.",
-                "{these}无论如何排序，都无法既符合程序顺序，又解释所有返回值。"
+                "No order of these operations respects program order and explains every result.",
+                "这些操作无论如何排序，都无法既符合程序顺序，又解释所有返回值。"
             ),
         };
         match reason {

@@ -201,10 +201,6 @@ fn every_short_conflict_has_a_reason_whose_facts_are_true() {
         let is_bare = why.ends_with("every result.") || why.contains("leads to that result");
         assert!(!is_bare, "{}", context());
         assert!(!record.explain(&verdict, Language::Chinese).contains("client"), "{}", context());
-        if let Some(rest) = why.strip_prefix("No order of these ") {
-            let rows = record.evidence(&conflict.operations, Language::English).len();
-            assert!(rest.starts_with(&format!("{rows} operations")), "{}", context());
-        }
         let problem = Problem::new(record, Constraint::Total(constraint));
         let is_written = |read: usize, is_in_time: &dyn Fn(usize) -> bool| {
             let value = problem.observed(read);

@@ -44,7 +44,7 @@ pub struct HistoryView {
     /// True if `operations` are only a part of an imported file. `about` then gives both counts.
     #[serde(default)]
     pub is_excerpt: bool,
-    /// The number of operations in the whole history, which exceeds that of an excerpt.
+    /// The number of operations in the whole history that did not fail. An excerpt has fewer.
     #[serde(default)]
     pub total: u32,
     /// The conflicting operations or a valid order, as text, if `is_drawn` is false.
@@ -253,7 +253,7 @@ impl fmt::Display for HistoryValue {
 }
 
 /// An operation of a client. In text form, `1.w5.10-25` means that client 1 wrote 5 between times
-/// 10 and 25.
+/// 10 and 25, and `1.fw5.10-25` that this write failed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct OperationView {
@@ -269,6 +269,9 @@ pub struct OperationView {
     pub value: HistoryValue,
     /// The expected value of a compare-and-set.
     pub expected: HistoryValue,
+    /// True for a write or an append that failed, without any effect. It is drawn, but not checked.
+    #[serde(default)]
+    pub has_failed: bool,
     /// A description of the operation.
     #[serde(rename = "told")]
     pub description: String,
@@ -285,7 +288,8 @@ impl OperationView {
         let value = if kind.has_value() { value.to_string() } else { String::new() };
         let of = if *of > 0 { format!("_{}", object_name(*of)) } else { String::new() };
         let end = end.map_or_default(|end| end.to_string());
-        format!("{client}.{}{expected}{value}{of}.{start}-{end}", kind.letter())
+        let failed = if self.has_failed { "f" } else { "" };
+        format!("{client}.{failed}{}{expected}{value}{of}.{start}-{end}", kind.letter())
     }
 
     /// Returns the edit that puts this operation in the place of the one at `index`.
@@ -311,7 +315,8 @@ impl OperationView {
         const MAX_TIME: u32 = 9999;
         let mut parts = text.split('.');
         let client = parts.next()?;
-        let does = parts.next()?;
+        let call = parts.next()?;
+        let does = call.trim_prefix('f');
         let times = parts.next()?;
         let number = |text: &str, most: u32| text.parse().ok().filter(|number| *number <= most);
         let kind = OperationKind::of_letter(does.chars().next()?)?;
@@ -330,6 +335,8 @@ impl OperationView {
             value: HistoryValue::read(value)
                 .filter(|value| kind.has_value() || *value == HistoryValue::Nothing)?,
             expected: HistoryValue::read(expected)?,
+            // The mark is dropped if an edit turns a failed write into another operation.
+            has_failed: call.starts_with("fw") || call.starts_with("fa"),
             ..Self::default()
         };
         // Only a read or dequeue can have the empty value.

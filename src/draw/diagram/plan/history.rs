@@ -65,7 +65,8 @@ fn apply(operation: &OperationView, value: &HistoryValue) -> Option<HistoryValue
 
 /// Returns the number of the colour of an operation's bar.
 pub fn operation_colour(operation: &OperationView) -> Option<u32> {
-    colour(&operation.value).filter(|_| operation.kind != OperationKind::Miss)
+    colour(&operation.value)
+        .filter(|_| operation.kind != OperationKind::Miss && !operation.has_failed)
 }
 
 fn colour(value: &HistoryValue) -> Option<u32> {
@@ -100,6 +101,9 @@ impl HistoryPlanner<'_> {
     /// Returns the text on an operation's bar.
     pub fn bar_text(&self, operation: &OperationView) -> String {
         let text = self.text(operation);
+        if operation.has_failed {
+            return say!(self.language, "{text} fails", "{text} 失败");
+        }
         match self.names_pending && operation.end.is_none() {
             true => say!(self.language, "{text} (no reply)", "{text}（无响应）"),
             false => text,

@@ -40,7 +40,8 @@ impl Scene<'_> {
             _ => say!(language, "Excerpt", "节选"),
         };
 
-        let (drawn, total) = (history.operations.len(), group_digits(history.total.into()));
+        let drawn = history.operations.iter().filter(|it| !it.has_failed).count();
+        let total = group_digits(history.total.into());
         match drawn {
             _ if drawn >= history.total as usize => answer,
             0 => say!(language, "{answer} ({total} operations)", "{answer}（共 {total} 个操作）"),
