@@ -1,10 +1,12 @@
 //! `draw`: draws a run's space-time diagram, an overlay network's ring or a history's timeline.
 
-use super::export::{figure_link, open_document};
+use super::export::{figure_link, notices_of, open_document};
 use super::{CommandResult, atomic, files};
 use bivalent_draw::{MAX_VISIBLE_STEPS, render_sketch_svg};
 use bivalent_history::lab::HistoryEditor;
-use bivalent_playground::export::{FigureSource, link_svg, poster_svg, shown_document};
+use bivalent_playground::export::{
+    Extent, FigureSource, link_svg, outgoing_link, poster_svg, shown_document,
+};
 use bivalent_playground::{Document, recent_events};
 use bivalent_wire::link::fragment::LinkEncoding;
 use bivalent_wire::words::Language;
@@ -58,10 +60,16 @@ pub fn draw_diagram(
     let mut document = open_document(link, to, language)?;
     let run = document.run(language).ok();
     let step = run.as_ref().map_or(0, |run| run.current_step());
-    let notices = run.and_then(|run| run.memory_limit_warning(language)).into_iter().collect();
+    let mut notices: Vec<_> =
+        run.and_then(|run| run.memory_limit_warning(language)).into_iter().collect();
     if !small && !arguments.sketch {
         let link = &figure_link(link, to, axis, language)?;
-        let poster = poster_svg(FigureSource { link, file: history }, figure, language)?;
+        let source = FigureSource { link, file: history };
+        let poster = poster_svg(source, figure, language)?;
+        notices.extend(notices_of(
+            outgoing_link(source, Extent::Figure)?.warnings(language),
+            language,
+        ));
         return files::write_result(&file, FileContent::Text(poster), notices, language);
     }
 

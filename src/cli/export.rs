@@ -2,14 +2,13 @@
 
 use super::draw::{Axis, theme_parser};
 use super::markdown::relative;
-use super::replaced::{self, Hashes};
 use super::run::{DEFAULT_STEP_COUNT, explicit_step};
 use super::stepless::finish_simulation;
-use super::{CommandResult, Report, files};
+use super::{CommandResult, Report, files, print_notice, slides};
 use bivalent_history::lab::HistoryEditor;
 use bivalent_playground::export::{
-    ExportWarning, FigureSource, Film, export_document, export_figure, export_poster,
-    export_slides, figure_warnings, rasterize, run_warnings,
+    ExportWarning, Extent, FigureSource, Film, export_document, export_figure, export_poster,
+    export_slides, figure_warnings, outgoing_link, rasterize, run_warnings,
 };
 use bivalent_playground::{Document, Link};
 use bivalent_wire::link::figure::EncodedGif;
@@ -20,8 +19,8 @@ use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FigureOptions};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use indicatif::ProgressBar;
 use std::error::Error;
-use std::fs;
 use std::path::{Path, PathBuf, is_separator};
+use std::{fs, io};
 
 #[derive(clap::Args)]
 pub struct Arguments {
@@ -49,6 +48,9 @@ pub struct Arguments {
     /// The diagram's horizontal axis in the formats svg, png and html
     #[arg(long, value_name = "AXIS", default_value = "causal", value_enum)]
     axis: Axis,
+    /// Also replaces slides that were edited
+    #[arg(long)]
+    force: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -153,29 +155,46 @@ pub fn export_run(
 
     let mut warnings = Vec::new();
     let made = make_files(arguments, history, format, language, &mut warnings)?;
-    let notice = |ExportWarning { text, .. }| say!(language, "Warning: {text}", "警告：{text}");
-    let notices = warnings.into_iter().map(notice).collect();
+    let notices = notices_of(warnings, language);
 
     if is_folder {
         files::create_folder(out)?;
     }
+    if is_slides {
+        notices.iter().for_each(|notice| print_notice(notice));
+        let name = deck_name(arguments, source, &made, language)?;
+        return slides::replace_deck(out, name, made, arguments.force, language);
+    }
+
     let mut report = Report { notices, ..Report::default() };
-    let mut written = Hashes::new();
     for file in made {
-        written.insert(file.name.clone(), replaced::hash(file.content.bytes()));
         let path = if is_folder { out.join(file.name) } else { out.to_owned() };
         report.notices.extend(file.remark);
         report = files::write_result(&path, file.content, report.notices, language)?;
     }
-
-    // Only a file tells a new version of a figure from another figure. A pipe has no such name.
-    if let Some(source) = source.filter(|source| is_slides && source.is_file()) {
-        let source = relative(&fs::canonicalize(out)?, &fs::canonicalize(source)?);
-        let layout = if arguments.narrow { "narrow" } else { "wide" };
-        let deck = say!(language, "{source} ({layout}, en)", "{source} ({layout}, zh-Hans)");
-        replaced::replace_slides(out, deck, written)?;
-    }
     Ok(report)
+}
+
+/// Returns the name that the versions of one deck of `slides` share.
+fn deck_name(
+    Arguments { out, narrow, .. }: &Arguments,
+    source: Option<&Path>,
+    slides: &[ExportedFile],
+    language: Language,
+) -> io::Result<String> {
+    // Only a file tells a new version of a figure from another figure. A pipe has no such name.
+    let Some((out, source)) = out.as_ref().zip(source.filter(|source| source.is_file())) else {
+        return Ok(slides.first().map_or_default(|slide| slide.name.clone()));
+    };
+    let source = relative(&fs::canonicalize(out)?, &fs::canonicalize(source)?);
+    let layout = if *narrow { "narrow" } else { "wide" };
+    Ok(say!(language, "{source} ({layout}, en)", "{source} ({layout}, zh-Hans)"))
+}
+
+/// Returns the lines that report warnings.
+pub fn notices_of(warnings: Vec<ExportWarning>, language: Language) -> Vec<String> {
+    let notice = |ExportWarning { text, .. }| say!(language, "Warning: {text}", "警告：{text}");
+    warnings.into_iter().map(notice).collect()
 }
 
 /// Opens a link for drawing or exporting. A run goes to step `to`, or else to the link's step or
@@ -234,6 +253,7 @@ fn make_files(
     let options = FigureOptions { shade, small: arguments.narrow, ..FigureOptions::default() };
     if !matches!(format, Format::Engine(format) if !format.is_figure() && !format.is_picture()) {
         *warnings = figure_warnings(link, to, language);
+        warnings.extend(outgoing_link(source, Extent::Figure)?.warnings(language));
     }
 
     let file = match format {
@@ -262,7 +282,7 @@ fn make_files(
                         export_poster(&figure_link, format, figure, language, Some(&rasterize));
                     return Ok(vec![poster?]);
                 }
-                (Document::Run(run), _) => *warnings = run_warnings(&run.view(language), language),
+                (Document::Run(run), _) => *warnings = run_warnings(&run.view(language)),
                 (Document::History(editor), Some(file)) => editor.restore_file(file),
                 _ => {}
             }

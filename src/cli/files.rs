@@ -21,8 +21,8 @@ static INPUTS: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
 #[derive(Debug, thiserror::Error)]
 #[error("cannot write {}: {source}", path.display())]
 pub struct WriteError {
-    path: PathBuf,
-    source: io::Error,
+    pub path: PathBuf,
+    pub source: io::Error,
 }
 
 /// True for `-`, which stands for standard input or output.

@@ -45,6 +45,7 @@ mod refute;
 mod replaced;
 mod run;
 mod seeds;
+mod slides;
 mod start;
 mod stepless;
 mod sweep;

@@ -226,7 +226,8 @@ impl Worker {
                 let film = crate::export::Film::record(FigureSource { link: &link, file }, wanted);
                 let film = film.map_err(|error| error.explain(language))?;
                 let mut files = film.files(shade, step);
-                let warnings = crate::export::figure_warnings(&link, None, language);
+                let mut warnings = crate::export::figure_warnings(&link, None, language);
+                warnings.extend(film.omission_warnings(language));
                 files.warnings.extend(warnings.into_iter().map(|warning| warning.text));
                 files.comparisons = crate::gallery::comparisons::offered_comparisons(&link, wanted);
                 Ok(Answer::Figure(Box::new(files)))

@@ -42,7 +42,7 @@ fn record(text: &str, language: Language) -> Result<Recording, String> {
         with_line((line > 0).then_some(line as u32), message, language)
     };
     let resolved = resolve_block(text, language, &|_| without_files(language)).map_err(located)?;
-    let ResolvedBlock { block, source_link: link, history_file, warnings, .. } = resolved;
+    let ResolvedBlock { block, link, source_link, history_file, warnings, .. } = resolved;
     let mut recording = Recording {
         attributes: block.attributes.clone(),
         warnings: warnings.into_iter().map(located).collect(),
@@ -55,7 +55,7 @@ fn record(text: &str, language: Language) -> Result<Recording, String> {
         match Film::record(source, resolved.language) {
             Ok(film) => {
                 let theme = block.theme_or(ColourTheme::Light);
-                let warnings = figure_warnings(&link, None, language);
+                let warnings = figure_warnings(&source_link, None, language);
                 recording.warnings.extend(warnings.into_iter().map(|warning| warning.text));
                 recording.player = Some(text_of(&film.player_file()));
                 recording.poster = Some(text_of(&film.poster_file(theme)));

@@ -186,6 +186,41 @@ fn slides_delete_only_the_unedited_ones_that_they_replace() {
 }
 
 #[test]
+fn edited_slide_is_replaced_only_by_force_and_a_deleted_one_is_named() {
+    let folder = Folder::new("edited-slides");
+    folder.write("a.txt", "#v1/commit?n=2&at=1\n1: One\n");
+    for (source, out) in [("#v1/commit?n=2&at=1", "linked"), ("a.txt", "deck")] {
+        let export = format!("export {source} --format slides --narrow -o {out}/");
+        let printed = folder.run(&export, 0);
+        let slide = printed.lines().find_map(|line| line.strip_prefix("wrote ")).expect("a slide");
+        folder.run(&format!("{export} --theme dark"), 0);
+
+        folder.write(slide, "Retouched");
+        assert!(folder.run(&export, 2).contains("--force"));
+        assert_eq!(folder.read(slide), "Retouched");
+        folder.run(&format!("{export} --force"), 0);
+
+        folder.write("a.txt", &format!("#v1/commit?n=2&at=1\n1: After {out}\n"));
+        let is_named = folder.run(&export, 0).contains(&format!("deleted {slide}"));
+        assert_eq!([is_named, !folder.0.join(slide).exists()], [source == "a.txt"; 2]);
+    }
+}
+
+#[test]
+fn simultaneous_exports_keep_each_others_slides() {
+    let folder = &Folder::new("parallel-slides");
+    std::thread::scope(|scope| {
+        for deck in 0..4 {
+            folder.write(&format!("{deck}.txt"), &format!("#v1/commit?n=2&at=1\n1: Deck {deck}\n"));
+            let line = format!("export {deck}.txt --format slides --narrow -o deck/");
+            scope.spawn(move || folder.run(&line, 0));
+        }
+    });
+    let index = folder.read("deck/.bivalent-slides.json");
+    assert_eq!(index.matches(".svg").count(), 4, "{index}");
+}
+
+#[test]
 fn slides_are_posters_of_one_size_for_each_caption() {
     let folder = Folder::new("slides");
     let link = "#v1/commit?n=2&at=4&notes=1:First;3:Second";
@@ -193,6 +228,7 @@ fn slides_are_posters_of_one_size_for_each_caption() {
 
     let files = fs::read_dir(folder.0.join("deck")).expect("the folder exists");
     let mut paths: Vec<_> = files.map(|file| file.expect("the file exists").path()).collect();
+    paths.retain(|path| !path.to_string_lossy().contains("/.bivalent"));
     paths.sort();
     let [first_png, first, second_png, second] = &paths[..] else { panic!("{paths:?}") };
 
@@ -200,9 +236,7 @@ fn slides_are_posters_of_one_size_for_each_caption() {
         let slide = fs::read_to_string(path).expect("the slide is text");
         let line = format!("export {link}&fig-poster={step} --format poster --narrow");
         let poster = folder.run(&line, 0);
-        // The description is that of the whole figure.
-        let drawing = |svg: &str| svg.split_once("</desc>").map(|(_, rest)| rest.to_owned());
-        assert_eq!(drawing(&slide), drawing(&poster));
+        assert_eq!(slide, poster);
         assert!(slide.contains(caption), "{slide}");
     }
 

@@ -82,6 +82,50 @@ fn new_file_follows_the_umask_and_an_old_one_keeps_its_permissions() {
 }
 
 #[test]
+#[cfg(target_os = "linux")]
+fn replaced_file_keeps_its_access_list_and_gains_none() {
+    use rustix::fs::{XattrFlags, getxattr, setxattr};
+    const ACCESS: &str = "system.posix_acl_access";
+
+    // The owner, user 1234 and the mask may read and write. The group and the others may not.
+    let mut list = 2_u32.to_le_bytes().to_vec();
+    let none = u32::MAX;
+    for (tag, rights, id) in
+        [(1_u16, 6_u16, none), (2, 6, 1234), (4, 0, none), (16, 6, none), (32, 0, none)]
+    {
+        list.extend([&tag.to_le_bytes()[..], &rights.to_le_bytes(), &id.to_le_bytes()].concat());
+    }
+
+    let folder = tempdir().unwrap();
+    let [listed, plain] = ["listed.svg", "plain.svg"].map(|name| folder.path().join(name));
+    assert!(shell(folder.path(), "touch listed.svg plain.svg").status.success());
+    match setxattr(&listed, ACCESS, &list, XattrFlags::empty()) {
+        Err(rustix::io::Errno::NOTSUP) => return,
+        result => result.unwrap(),
+    }
+    setxattr(folder.path(), "system.posix_acl_default", &list, XattrFlags::empty()).unwrap();
+    assert!(
+        shell(folder.path(), &format!("{DRAW} listed.svg && {DRAW} plain.svg")).status.success()
+    );
+
+    let list_of = |path: &Path| {
+        let mut bytes = [0; 100];
+        getxattr(path, ACCESS, &mut bytes).ok().map(|length| bytes[..length].to_vec())
+    };
+    assert_eq!([list_of(&listed), list_of(&plain)], [Some(list), None]);
+}
+
+#[test]
+fn hangup_does_not_end_a_command_that_ignores_it() {
+    let folder = tempdir().unwrap();
+    // The command has written the first page when it opens the second, and then waits at the third.
+    let script = "trap '' HUP; touch a.md b.md c.md; mkdir out; mkfifo out/b.md out/c.md
+        \"$0\" markdown a.md b.md c.md --out out --force & command=$!
+        cat out/b.md; kill -HUP $command; exec 3<>out/c.md; wait $command";
+    assert!(shell(folder.path(), script).status.success());
+}
+
+#[test]
 fn previews_exit_with_3_if_an_image_cannot_be_written() {
     let folder = tempdir().unwrap();
     for name in ["lessons", "out/bivalent.png"] {
@@ -94,7 +138,8 @@ fn previews_exit_with_3_if_an_image_cannot_be_written() {
 #[test]
 fn interrupt_leaves_no_temporary_file() {
     let lessons = tempdir().unwrap();
-    for signal in ["INT", "TERM"] {
+    let hangup = cfg!(target_os = "linux").then_some("HUP");
+    for signal in ["INT", "TERM"].into_iter().chain(hangup) {
         let folder = tempdir().unwrap();
         let mut command = Command::new(BIVALENT);
         command.arg("previews").arg(lessons.path()).arg("--out").arg(folder.path());

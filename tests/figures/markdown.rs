@@ -138,7 +138,6 @@ fn only_blocks_are_replaced() {
     ];
     let unchanged = [
         "````markdown\n```bivalent\nx\n```\n````\n",
-        "    ```bivalent\n    x\n    ```\n",
         "<!--\n```bivalent\nx\n```\n-->\n```bivalently\nx\n```\n",
         "\u{feff}---\nabout: |\n  ```bivalent\n  x\n  ```\n---\n",
         "",
@@ -218,27 +217,111 @@ fn replaced_figure_is_deleted_unless_it_is_used_or_edited() {
         let files: Vec<&str> = posts.iter().map(|(file, _)| *file).collect();
         site.run(&format!("{} --out out --home /", files.join(" ")), 0);
     };
-    let holders = |title: &str| {
-        let mut files = site.figures();
-        files.push(".bivalent.json".to_owned());
-        files.retain(|file| site.read(&format!("out/figures/{file}")).contains(title));
-        files
-    };
+    let holders = |title: &str| holders(&site, title);
 
     convert(&[("a.md", "Alpha")]);
     convert(&[("a.md", "Beta"), ("b.md", "Alpha")]);
     assert_eq!(holders("Alpha").len(), 4, "the figure has moved to another post");
 
-    // A post that was published elsewhere still uses its figure.
-    fs::remove_file(site.0.join("out/b.md")).expect("a file");
-    convert(&[("a.md", "Alpha")]);
+    // Any file keeps a figure, but a repository only remembers it.
+    fs::rename(site.0.join("out/b.md"), site.0.join("out/figures/by-hand.txt")).expect("a file");
+    site.write("out/.git/packed", site.read("out/a.md"));
     convert(&[("a.md", "Gamma")]);
-    assert_eq!([holders("Alpha").len(), holders("Beta").len()], [4, 0]);
+    assert_eq!([holders("Alpha").len(), holders("Beta").len()], [5, 0]);
 
     let retouched = holders("Gamma").remove(0);
     site.write(&format!("out/figures/{retouched}"), "Gamma, retouched");
     convert(&[("a.md", "Delta")]);
     assert_eq!(holders("Gamma"), [retouched]);
+}
+
+/// Returns the files in the folder `figures` that contain a text.
+fn holders(site: &Site, text: &str) -> Vec<String> {
+    let mut files = site.figures();
+    files.push(".bivalent.json".to_owned());
+    files.retain(|file| site.read(&format!("out/figures/{file}")).contains(text));
+    files
+}
+
+#[test]
+fn figure_that_no_page_names_is_deleted_by_any_run() {
+    let site = Site::new("unnamed");
+    let post = |title: &str| fenced(&format!("{LINK}\ntitle: {title}"));
+    site.write("b.md", "No figure");
+    site.write("out/b.md/README", "A page cannot replace this folder.");
+    site.write("wrong.md", fenced("x"));
+
+    for (arguments, code, is_page_deleted) in [
+        ("a.md b.md --force", 3, false),
+        ("renamed.md", 0, true),
+        ("wrong.md", 2, true),
+        ("missing.md", 2, true),
+    ] {
+        site.write("a.md", post("Secret"));
+        site.run("a.md --out out", 0);
+        let mut old = holders(&site, "Secret");
+        assert_eq!(old.pop().as_deref(), Some(".bivalent.json"));
+
+        site.write("a.md", post("Public"));
+        site.write("renamed.md", post("Public"));
+        if is_page_deleted {
+            fs::remove_file(site.0.join("out/a.md")).expect("a file");
+        }
+        let printed = site.run(&format!("{arguments} --out out"), code);
+        assert_eq!(holders(&site, "Secret"), [""; 0], "{arguments}");
+        for file in old {
+            assert!(printed.contains(&format!("deleted out/figures/{file}")), "{printed}");
+        }
+    }
+}
+
+#[test]
+fn figure_that_an_earlier_version_has_lost_track_of_is_deleted() {
+    let site = Site::new("earlier-index");
+    let hash = "fjKnKbEibtEnDygqjGMFTQmya8nsU+ppdxzjgVjfreg=";
+    let index = r#"{
+        "figures": {"commit-0123456789ab": {
+            "recording": {"name": "commit-0123456789ab", "description": "Secret", "heights": [1, 1]},
+            "title": "Secret", "steps": [0, 1], "remark": null, "files": ["commit-0123456789ab.svg"]}},
+        "files": {
+            "figures/commit-0123456789ab.svg": {"hash": "@"},
+            "a.md": {"hash": "@", "source": "../a.md", "figures": ["commit-0123456789ab"], "recipe":
+                {"inputs": "", "programs": {}, "block_count": 1, "is_standalone": true, "verdicts": ""}}}}"#;
+    site.write("out/figures/.bivalent.json", index.replace('@', hash));
+    site.write("out/figures/commit-0123456789ab.svg", "Secret");
+    site.write("out/a.md", "Secret");
+
+    site.write("a.md", "New");
+    site.run("a.md --out out", 0);
+    assert_eq!((holders(&site, "Secret"), site.read("out/a.md")), (vec![], "New".to_owned()));
+}
+
+#[test]
+#[cfg(unix)]
+fn interrupted_build_can_be_run_again() {
+    let site = Site::new("interrupted");
+    let post = |title: &str| fenced(&format!("{LINK}\ntitle: {title}"));
+    site.write("a.md", post("First"));
+    site.run("a.md --out out", 0);
+
+    // The command waits for a reader of the second page, after it has written the first.
+    site.write("a.md", post("Second"));
+    site.write("b.md", "No figure");
+    let pipe = site.0.join("out/b.md");
+    assert!(Command::new("mkfifo").arg(&pipe).status().expect("it starts").success());
+    let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
+    command.current_dir(&site.0).args(["markdown", "a.md", "b.md", "--out", "out", "--force"]);
+    let mut child = command.spawn().expect("the command starts");
+    while !site.read("out/a.md").contains("Second") {
+        assert!(child.try_wait().expect("a child").is_none());
+        std::thread::yield_now();
+    }
+    child.kill().and_then(|()| child.wait()).expect("it ends");
+    fs::remove_file(pipe).expect("a pipe");
+
+    site.write("a.md", post("Third"));
+    site.run("a.md b.md --out out", 0);
+    assert_eq!([holders(&site, "First").len(), holders(&site, "Second").len()], [0, 0]);
 }
 
 #[test]
@@ -288,6 +371,7 @@ fn errors_name_their_file_and_line() {
         ("@\nshow: luck", 6, "no property `luck`"),
         ("@\nhide: p1, commit, comit", 6, "no `comit` to hide"),
         ("@\nhide: p2", 6, "no `p2` to hide"),
+        ("@\nhide: p1\nnames: p1, p2", 6, "`@1` (p1), `@2` (p2)"),
         ("@\n1: A\n1: B", 7, "twice"),
         ("title: T\nsequenceDiagram\nA->>B: hi\nnonsense", 8, "nonsense"),
         ("@\n@", 6, "one link"),
@@ -462,10 +546,11 @@ fn parallel_calls_share_a_folder() {
 }
 
 #[test]
-fn skipped_blocks_are_reported_but_quoted_ones_are_not() {
+fn block_that_cannot_be_converted_stops_its_page_unless_it_is_quoted() {
     let site = Site::new("skipped");
     for (source, line) in [
         ("!!! note\n\n    ```bivalent\n    x\n    ```\n", Some(3)),
+        ("    ```bivalent\n    x\n    ```\n", Some(1)),
         ("=== \"Tab\"\r\n\t~~~ Bivalent\r\n\tx\r\n\t~~~\r\n", Some(2)),
         ("> <details>\n> ```bivalent\n> x\n> ```\n", Some(2)),
         ("````{note}\n```bivalent\nx\n```\n````\n", Some(2)),
@@ -476,12 +561,12 @@ fn skipped_blocks_are_reported_but_quoted_ones_are_not() {
         ("-  ```bivalent\n   #v1/commit?n=2&at=1\n   ```\n", None),
     ] {
         site.write("a.md", source);
-        let message = site.run("a.md --out out --home /", 0);
+        let message = site.run("a.md --out out --home /", if line.is_some() { 2 } else { 0 });
+        assert_eq!(site.0.join("out/a.md").exists(), line.is_none(), "{source}");
         match line {
-            Some(line) => assert!(
-                message.contains(&format!("a.md:{line}: this block is skipped")),
-                "{source}"
-            ),
+            Some(line) => {
+                assert!(message.contains(&format!("a.md:{line}: this block cannot")), "{source}");
+            }
             None => assert!(!message.contains("Warning"), "{source}"),
         }
     }
@@ -494,7 +579,11 @@ fn warnings_of_runs_are_repeated_by_markdown_and_export() {
         ("@&d=1234", 2, "differs", &["text", "poster", "player --to 2"][..]),
         ("@&do=drop.0-9\nlang: zh-Hans", 2, "not possible", &["json", "panels"]),
         ("#v1/commit?n=2&do=3:drop.0-9\nto: 1", 2, "not possible", &["animated-svg"]),
-        ("@\nhide: p1\nnames: p1, p2", 3, "hides “p2”", &["svg", "poster"]),
+        ("@\nto: 1\n2: Late", 4, "“Late” of step 2 is not shown", &["svg", "player"]),
+        ("@\n90: Late", 3, "“Late” of step 90 is not shown", &["poster"]),
+        ("@\npoint at 20: Late", 3, "“Late” of step 20 is not shown", &["poster"]),
+        ("#v1/history?ops=0.w1.0-4\n2: Late", 3, "the figure ends at step 1", &["svg"]),
+        ("#v1/chord?nodes=20\n90: Late", 3, "“Late” of step 90 is not shown", &["poster"]),
         ("@\nwhat if: Q\n  do: drop.0-9", 3, "“Q”: Step 1 was not possible", &["player"]),
     ] {
         let lines = lines.replace('@', LINK);
@@ -528,6 +617,9 @@ fn mermaid_option_takes_only_readable_sequence_diagrams() {
     let converted = site.read("out/a.md");
     let figure = converted.strip_prefix(kept).expect("the other blocks are unchanged");
     assert!(figure.starts_with("<div>") && figure.contains("Hello"), "{figure}");
+
+    site.write("a.md", "```mermaid\nhide: Valut\nsequenceDiagram\nA->>Vault: key\n```\n");
+    assert!(site.run("a.md --out out --mermaid", 2).contains("no `Valut` to hide"));
 }
 
 /// A program that depends on the order of a set on its line 6, and violates nothing.

@@ -3,7 +3,7 @@
 use super::choice::{link_of, poster};
 use super::story::scenarios;
 use bivalent::draw::{EventCache, PictureOptions, Primitive, draw_run};
-use bivalent::export::{Film, figure_warnings, resolve_block};
+use bivalent::export::{Extent, Film, outgoing_link, resolve_block};
 use bivalent::session::open;
 use bivalent::wire::ColourTheme;
 use bivalent::wire::link::block::Block;
@@ -93,7 +93,8 @@ fn published_link_omits_the_notes_that_its_figure_does_not_show() {
         let link = resolve(&format!("{setting}\npoint at 2: SECRET")).link();
         let files = Film::record(&link, English).expect("a figure").files(ColourTheme::Light, None);
         assert!(!format!("{files:?}").contains("SECRET"), "{setting}");
-        assert_eq!(!figure_warnings(&link, None, English).is_empty(), has_warning, "{setting}");
+        let warnings = outgoing_link(&link, Extent::Figure).expect("a link").warnings(English);
+        assert_eq!(!warnings.is_empty(), has_warning, "{setting}");
     }
 }
 

@@ -2,9 +2,11 @@
 #![cfg(feature = "cli")]
 
 use super::markdown::Site;
-use bivalent::export::{Extent, outgoing_link};
+use bivalent::export::{ExportError, Extent, Film, FilmError, export_slides, outgoing_link};
 use bivalent::session::Document;
+use bivalent::wire::link::figure::Figure;
 use bivalent::wire::link::fragment::{LinkEncoding, pack, unpack};
+use bivalent::wire::link::what_if::WhatIf;
 use bivalent::wire::{Answer, ColourTheme, Command, ExportFormat, FigureOptions, Request};
 use bivalent::words::Language::English;
 use bivalent::worker::Worker;
@@ -136,12 +138,37 @@ fn check_block(name: &str, block: &str) {
     }
 }
 
-/// Checks what *Share* offers for a link that holds the whole of `source`.
-fn check_link(source: &str, fields: &str, formats: &[ExportFormat]) {
+/// Returns a link that holds the whole of `source`, with further fields.
+fn link_of(source: &str, fields: &str) -> String {
     let whole = Document::import(source).expect(source).link(LinkEncoding::Readable);
     // The digests belong to the last step.
     let kept: Vec<&str> = whole.split('&').filter(|field| !field.starts_with("d=")).collect();
-    let link = format!("{}&{fields}", kept.join("&"));
+    format!("{}&{fields}", kept.join("&"))
+}
+
+/// Returns all that the figure of a link publishes. Its own link must pass the gate unchanged.
+#[track_caller]
+fn published(link: &str) -> String {
+    let files = Film::record(link, English).expect(link).files(ColourTheme::Light, None);
+    let again = outgoing_link(&files.link, Extent::Figure).expect(link);
+    assert_eq!(again.link, files.link);
+    json(&files)
+}
+
+/// Returns a diagram in which the second of `names` has a secret, and the third gets `login`.
+/// `order` is that of their declarations.
+fn three(names: [&str; 3], order: [usize; 3]) -> String {
+    let declarations = order.map(|index| format!("  participant {}\n", names[index])).concat();
+    let [first, second, third] = names;
+    let messages = format!("  {first}->>{second}: hushkey\n  {first}->>{third}: login\n");
+    format!("sequenceDiagram\n{declarations}{messages}")
+}
+
+const ORDERS: [[usize; 3]; 6] = [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]];
+
+/// Checks what *Share* offers for a link that holds the whole of `source`.
+fn check_link(source: &str, fields: &str, formats: &[ExportFormat]) {
+    let link = link_of(source, fields);
     let mut worker = Worker::default();
     ask(&mut worker, Command::Open { link });
 
@@ -205,6 +232,156 @@ fn what_if_with_its_own_diagram_hides_the_same() {
     let source = [START, VAULT].concat();
     let other = pack(&format!("{source}  Web->>Auth: logout\n"));
     check_link(&source, &format!("fig-hide=Hushvault&fig-if=Why/0/text={other}/at=20"), &[]);
+}
+
+#[test]
+fn what_ifs_and_panels_hide_a_participant_wherever_they_declare_it() {
+    for (names, word) in [
+        (["Web", "Hushvault", "Auth"], "Hushvault"),
+        (["Web", "Hushvault", "Auth"], "p1"),
+        (["Web", "Hushvault", "Auth"], "@2"),
+        (["p0", "p1", "p2"], "p1"),
+        (["p1", "p2", "p3"], "@2"),
+        (["P1", "P2", "P3"], "P2"),
+    ] {
+        for order in ORDERS {
+            let other = three(names, order).replace("login", "logout");
+            let mut panel = WhatIf { question: "Panel".to_owned(), ..WhatIf::default() };
+            panel.set_own_link(&link_of(&other, "fig-title=T"));
+
+            let what_if = format!("fig-if=Why/0/text={}", pack(&other));
+            for fields in [what_if, format!("fig-compare=A&fig-if={panel}")] {
+                let link = link_of(&three(names, ORDERS[0]), &format!("fig-hide={word}&{fields}"));
+                let all = published(&link);
+                assert_discreet(&link, &all);
+                assert!(all.contains(">logout<") || all.contains("\\\"logout\\\""), "{link}");
+            }
+        }
+    }
+}
+
+#[test]
+fn every_route_hides_a_participant_of_a_what_if_or_a_panel() {
+    let names = ["Web", "Hushvault", "Auth"];
+    let other = three(names, ORDERS[4]);
+    let what_if = format!("what if: Why\n  text: {}\n", pack(&other));
+    let panel = format!("compare: A\nwhat if: B\n  link: {}\n", link_of(&other, "fig-title=T"));
+
+    check_block("reordered", &format!("hide: Hushvault\n{what_if}{}", three(names, ORDERS[0])));
+    // Only the panel has this participant.
+    check_block("panel-hide", &format!("#v1/commit?n=2&at=2\nhide: Hushvault\n{panel}"));
+}
+
+#[test]
+fn word_with_two_readings_stops_a_figure_but_its_link_opens() {
+    let links = [
+        link_of(&three(["P1", "P2", "P3"], ORDERS[0]), "fig-hide=p2"),
+        link_of(&three(["p1", "p2", "p3"], ORDERS[0]), "fig-hide=p2"),
+        link_of(
+            &three(["a", "p2 as Vault", "c"], ORDERS[0]).replace(">p2 as Vault", ">p2"),
+            "fig-hide=p2",
+        ),
+        "#v1/commit?n=3&at=2&fig-names=P1,P2,P3&fig-hide=p2".to_owned(),
+        "#v1/history?ops=0.w1.0-4;1.r1.5-6;2.r1.5-6&clients=P1,P2,P3&fig-hide=p2".to_owned(),
+    ];
+    for link in links {
+        let error = Film::record(&link, English).err();
+        let is_refused = matches!(error, Some(ExportError::Figure(FilmError::Ambiguous { .. })));
+        assert!(is_refused, "{link}: {error:?}");
+
+        let opened = Document::open(&link).expect(&link).link(LinkEncoding::Readable);
+        assert_eq!(Figure::of_link(&opened).hidden, ["p2"]);
+        published(&link.replace("fig-hide=p2", "fig-hide=%402"));
+    }
+
+    // An earlier version has published this for `hide: P2`.
+    published(&link_of(&three(["P1", "p1", "P3"], ORDERS[0]), "fig-hide=p1"));
+}
+
+#[test]
+fn diagram_ends_at_its_step_despite_later_captions() {
+    let source = [START, VAULT, LATER].concat();
+    check_block(
+        "at-caption",
+        &format!("title: T\nat: 2\n4: hushcaption\npoint at 4: hushnote\n{source}"),
+    );
+    check_block("at-zero", &format!("title: login\nat: 0\n{}", source.replace("login", "hush")));
+
+    let other = pack(&format!("{source}  Web->>Auth: hushlater\n"));
+    for fields in [
+        "at=2&fig-poster=5",
+        "at=2&notes=5:hushcaption",
+        "at=2&fig-from=2",
+        "at=1&fig-if=Why/1/at=2/notes=5:hushcaption;end:Done",
+        &format!("at=2&fig-if=Why/0/text={other}/notes=end:Done"),
+    ] {
+        let link = link_of(&source, fields);
+        assert_discreet(fields, &published(&link));
+
+        let warnings = outgoing_link(&link, Extent::Figure).expect(fields).warnings(English);
+        assert_eq!(warnings.len(), fields.matches("hushcaption").count(), "{fields}");
+    }
+}
+
+#[test]
+fn diagram_has_no_text_before_its_pictures_begin() {
+    let early = format!("{START}{VAULT}{LATER}").replace("login", "hushlogin").replace("Hush", "");
+    let early = early.replace("\"hushtype\"", "\"database\"");
+    let slow = "  Web->>Auth: slow\n  %% @delay slow\n";
+    let ticks = "  Auth->>Web: tick\n".repeat(21);
+    let source = format!("{early}{slow}{ticks}  Web->>Auth: login\n  %% @deliver slow\n");
+    let last =
+        Document::import(&source).expect("a diagram").run(English).expect("a run").current_step();
+    let from = last - 2;
+
+    check_block("from", &format!("from: {from}\n1: hushcaption\n{source}"));
+    let diagram = unpacked(&published(&link_of(&source, &format!("fig-from={from}"))));
+    assert!(diagram.contains(">tick<") && diagram.contains("slow"), "{diagram}");
+
+    // A network does not show the steps that lead to its first.
+    let source = source.replace("tick", "hushtick");
+    let network = published(&link_of(&source, &format!("fig-from={from}&fig-view=network")));
+    assert_discreet("the network", &network);
+}
+
+#[test]
+fn still_picture_describes_no_later_step() {
+    let source = [START, "  Auth->>Web: hushreply\n"].concat();
+    let link = link_of(&source, "fig-poster=2&notes=2:First;4:Hushsecond");
+    let film = Film::record(&link, English).expect("a figure");
+    assert_discreet("the poster", &json(&film.poster_file(ColourTheme::Light)));
+    assert_discreet("the description", &film.description);
+
+    let link = link_of(&source, "notes=2:First;4:Hushsecond");
+    let slides = export_slides(&link, FigureOptions::default(), English, None).expect("slides");
+    assert_discreet("the first slide", &json(&slides[0]));
+    assert!(json(&slides[1]).contains("Auth to Web: hushreply"));
+}
+
+#[test]
+fn long_history_hides_any_client_and_keeps_its_verdict() {
+    let operation = |client: &str, call: &str, value: u32| {
+        let event =
+            |kind| format!("{{:process :{client}, :type :{kind}, :f :{call}, :value {value}}}\n");
+        event("invoke") + &event("ok")
+    };
+    let pairs =
+        (1..=32).map(|it| operation("login", "write", it) + &operation("hushbob", "read", it));
+    let valid: String = pairs.collect();
+
+    let site = Site::new("long-history");
+    for (reader, value, verdict) in [
+        ("cy", 32, "Linearizable (8 of 65"),
+        ("cy", 31, "Not linearizable"),
+        ("hushbob", 31, "Not linearizable"),
+    ] {
+        let block = format!("hide: hushbob\n{valid}{}", operation(reader, "read", value));
+        check_block("history-file", &block);
+
+        site.write("a.txt", &block);
+        let poster = command(&site, &["export", "a.txt", "--format", "poster"]);
+        assert!(poster.contains(verdict), "{reader} reads {value}: {poster}");
+    }
 }
 
 #[test]

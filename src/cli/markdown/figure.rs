@@ -5,8 +5,8 @@ use super::{Format, Options, program_file};
 use crate::export::gif;
 use crate::replaced::hash;
 use bivalent_playground::export::{
-    FigureSource, Film, HOMEPAGE, ResolvedBlock, export_figure, locate_figure_error,
-    located_figure_warnings, resolve_block,
+    FigureSource, Film, HOMEPAGE, ResolvedBlock, export_figure, figure_warnings,
+    locate_figure_error, locate_figure_warning, resolve_block,
 };
 use bivalent_wire::link::block::BlockError;
 use bivalent_wire::link::fragment::LinkFragment;
@@ -83,9 +83,9 @@ impl Figure {
 
     /// Records the figure. Messages are in `language`.
     pub fn record(&self, language: Language) -> Result<Recorded, BlockError> {
-        let ResolvedBlock { block, lines, source_link, history_file, .. } = &self.resolved;
+        let ResolvedBlock { block, lines, link, history_file, .. } = &self.resolved;
         let locate = |error| locate_figure_error(block, lines, &error, language);
-        let source = FigureSource { link: source_link, file: history_file.as_deref() };
+        let source = FigureSource { link, file: history_file.as_deref() };
         let own_language = self.resolved.language;
         let film = Film::record(source, own_language).map_err(locate)?;
         let all = film.files(self.theme, None);
@@ -104,7 +104,6 @@ impl Figure {
         };
         let entry = Entry {
             title: film.title,
-            steps: (all.steps.0, all.steps.2),
             remark: files.iter().find_map(|(_, file)| file.remark.clone()),
             files: files.iter().map(|(end, _)| format!("{}.{end}", recording.name)).collect(),
             recording,
@@ -117,9 +116,10 @@ impl Figure {
 
     /// Returns the problems that do not prevent the figure from being shown.
     pub fn warnings(&self, entry: &Entry, language: Language) -> Vec<BlockError> {
-        let ResolvedBlock { block, lines, source_link, warnings, .. } = &self.resolved;
-        let of_figure = located_figure_warnings(block, lines, source_link, entry.steps, language);
+        let ResolvedBlock { lines, source_link, warnings, .. } = &self.resolved;
+        let of_runs = figure_warnings(source_link, None, language).into_iter();
+        let of_runs = of_runs.map(|warning| locate_figure_warning(lines, warning));
         let remark = entry.remark.clone().map(|message| BlockError { line: 0, message });
-        warnings.iter().cloned().chain(of_figure).chain(remark).collect()
+        warnings.iter().cloned().chain(of_runs).chain(remark).collect()
     }
 }

@@ -1,10 +1,12 @@
 //! The output folder, with an index of the files that earlier calls wrote to it.
 //!
-//! A figure is deleted only when a page stops using it, and no other page of the index does.
+//! The index tells the command's own files from edited ones. Which figures are still needed follows
+//! from the files in the folder alone, so a failed or interrupted call cannot lose track of one.
 
 use super::paths::relative;
+use super::references::{hash_in_name, unnamed};
 use crate::atomic;
-use crate::replaced::{delete_unedited, hash, read};
+use crate::replaced::{self, delete_unedited, hash, read};
 use bivalent_playground::notation::fences::Blocks;
 use bivalent_wire::link::snippet::{FIGURES, Recording};
 use bivalent_wire::say;
@@ -16,15 +18,12 @@ use std::path::{Path, PathBuf};
 use std::{io, mem};
 
 const INDEX: &str = ".bivalent.json";
-const LOCK: &str = ".bivalent.lock";
 
 /// A figure that has been recorded.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Entry {
     pub recording: Recording,
     pub title: String,
-    /// The first and the last step.
-    pub steps: (u32, u32),
     pub remark: Option<String>,
     pub files: Vec<String>,
 }
@@ -54,6 +53,9 @@ pub struct Recipe {
     /// The hash of each program that a block names, by its name there.
     pub programs: BTreeMap<String, String>,
     pub block_count: usize,
+    /// The names of its figures.
+    #[serde(default)]
+    pub figures: BTreeSet<String>,
     /// True if the figures have no host.
     pub is_standalone: bool,
     /// The printed verdicts on the fixes of its programs.
@@ -67,9 +69,9 @@ struct Written {
     /// The path from the output folder to a page's source.
     #[serde(skip_serializing_if = "Option::is_none")]
     source: Option<String>,
-    /// The names of a page's figures.
-    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
-    figures: BTreeSet<String>,
+    /// The hash of the content that a call was about to write when it saved the index.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pending: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     recipe: Option<Recipe>,
 }
@@ -99,8 +101,27 @@ impl Index {
                 }
             }
         }
+        index.settle(folder);
         index
     }
+
+    /// Finds out which of the pending files an interrupted or failed call has written.
+    fn settle(&mut self, folder: &Path) {
+        for (name, written) in &mut self.files {
+            if let Some(pending) = written.pending.take()
+                && read(&folder.join(name)).is_some_and(|content| hash(&content) == pending)
+            {
+                (written.hash, written.recipe) = (pending, None);
+            }
+        }
+    }
+}
+
+/// Returns the name of one of the index's files in the subfolder `figures`, and its figure's hash.
+fn as_figure<'a>(path: &'a str, written: &Written) -> Option<(&'a str, &'a str)> {
+    let file =
+        path.strip_prefix(FIGURES)?.strip_prefix('/').filter(|_| written.source.is_none())?;
+    Some((file, hash_in_name(file)?))
 }
 
 pub struct Folder {
@@ -120,13 +141,9 @@ impl Folder {
     pub fn lock(&mut self) -> io::Result<File> {
         let figures = self.path.join(FIGURES);
         fs::create_dir_all(&figures)?;
-        let file =
-            File::options().create(true).write(true).truncate(false).open(figures.join(LOCK))?;
-        match file.lock() {
-            Err(error) if error.kind() != io::ErrorKind::Unsupported => return Err(error),
-            _ => self.index = Index::read(&self.path),
-        }
-        Ok(file)
+        let lock = replaced::lock(&figures)?;
+        self.index = Index::read(&self.path);
+        Ok(lock)
     }
 
     /// Returns a figure if all its files are as they were written.
@@ -139,14 +156,14 @@ impl Folder {
         self.index.figures.get(name).filter(|entry| entry.paths().all(is_intact))
     }
 
-    /// Returns the content, the figures and the recipe of a page, if it has a recipe and if all its
-    /// files are as they were written.
-    pub fn page(&self, name: &str) -> Option<(Vec<u8>, &BTreeSet<String>, &Recipe)> {
+    /// Returns the content and the recipe of a page, if it has a recipe and if all its files are as
+    /// they were written.
+    pub fn page(&self, name: &str) -> Option<(Vec<u8>, &Recipe)> {
         let written = self.index.files.get(name)?;
         let recipe = written.recipe.as_ref()?;
         let content = read(&self.path.join(name)).filter(|it| hash(it) == written.hash)?;
-        let has_figures = written.figures.iter().all(|figure| self.figure(figure).is_some());
-        has_figures.then_some((content, &written.figures, recipe))
+        let has_figures = recipe.figures.iter().all(|figure| self.figure(figure).is_some());
+        has_figures.then_some((content, recipe))
     }
 
     /// True if the file in the place of `output` contains a block, and so is somebody's source.
@@ -185,56 +202,83 @@ impl Folder {
             .then(|| say!(language, "was made from {shown}", "是由 {shown} 生成的"))
     }
 
-    pub fn add_file(&mut self, Output { name, content, source }: &Output) -> io::Result<()> {
+    /// Saves in the index which files are about to be written. After an interrupt, they then count
+    /// as the command's own.
+    pub fn announce<'a>(&mut self, outputs: impl Iterator<Item = &'a Output>) -> io::Result<()> {
+        for Output { name, content, source } in outputs {
+            let source = source.as_ref().map(|source| relative(&self.path, source));
+            let new = || Written { source, ..Written::default() };
+            let written = self.index.files.entry(name.clone()).or_insert_with(new);
+            written.pending = Some(hash(content)).filter(|pending| *pending != written.hash);
+        }
+        self.save_index()
+    }
+
+    /// Writes a file. Only a page has a `recipe`.
+    pub fn add_file(&mut self, output: &Output, recipe: Option<Recipe>) -> io::Result<()> {
+        let Output { name, content, source } = output;
         write(&self.path.join(name), content)?;
         let source = source.as_ref().map(|source| relative(&self.path, source));
-        let written = Written { hash: hash(content), source, ..Written::default() };
+        let written = Written { hash: hash(content), source, pending: None, recipe };
         self.index.files.insert(name.clone(), written);
         Ok(())
     }
 
-    /// Writes a page that uses `figures`, and returns those that it no longer uses.
-    pub fn add_page(
+    /// Deletes the unedited files of the figures that no file in the folder names, and adds a notice
+    /// for each. Then the index forgets them, and every other file that is gone. `shown` is the
+    /// folder's path as the user has given it.
+    pub fn delete_unnamed(
         &mut self,
-        page: &Output,
-        figures: &BTreeSet<String>,
-        recipe: Option<Recipe>,
-    ) -> io::Result<BTreeSet<String>> {
-        let earlier = self.figures_of(&page.name);
-        self.add_file(page)?;
-        let written = self.index.files.entry(page.name.clone()).or_default();
-        (written.figures, written.recipe) = (figures.clone(), recipe);
-        Ok(&earlier - figures)
-    }
+        shown: &Path,
+        notices: &mut Vec<String>,
+        language: Language,
+    ) -> io::Result<()> {
+        self.index.settle(&self.path);
+        let unnamed = self.unnamed_figures();
 
-    /// Returns the figures that a page was written with, and any others that its text names now.
-    fn figures_of(&self, page: &str) -> BTreeSet<String> {
-        let content = read(&self.path.join(page)).unwrap_or_default();
-        let text = String::from_utf8_lossy(&content);
-        let named = self.index.figures.keys().filter(|name| text.contains(name.as_str()));
-        let written = self.index.files.get(page).into_iter().flat_map(|it| &it.figures);
-        named.chain(written).cloned().collect()
-    }
-
-    /// Deletes those of `figures` that no page uses. A file that was edited stays.
-    pub fn delete_unused(&mut self, mut figures: BTreeSet<String>) -> io::Result<()> {
-        let is_figure = |name: &str| Path::new(name).starts_with(FIGURES);
-        for (name, written) in &self.index.files {
-            let is_page = written.source.is_some() || !is_figure(name);
-            if is_page && !figures.is_empty() {
-                figures = &figures - &self.figures_of(name);
-            }
-        }
-
-        let folder = self.path.join(FIGURES);
-        for entry in figures.iter().filter_map(|name| self.index.figures.remove(name)) {
-            for (file, path) in entry.files.iter().zip(entry.paths()) {
-                if let Some(written) = self.index.files.remove(&path) {
-                    delete_unedited(&folder, file, &written.hash)?;
+        // One file that cannot be deleted must not keep the others.
+        let mut result = Ok(());
+        self.index.files.retain(|path, written| match as_figure(path, written) {
+            Some((file, figure)) if unnamed.contains(figure) => {
+                match delete_unedited(&shown.join(FIGURES), file, &written.hash, language) {
+                    Ok(notice) => {
+                        notices.extend(notice);
+                        false
+                    }
+                    Err(error) => {
+                        result = Err(error);
+                        true
+                    }
                 }
             }
+            _ => self.path.join(path).exists(),
+        });
+
+        let Index { figures, files, .. } = &mut self.index;
+        figures.retain(|_, entry| entry.paths().any(|path| files.contains_key(&path)));
+        for Written { recipe, .. } in files.values_mut() {
+            recipe.take_if(|recipe| recipe.figures.iter().any(|name| !figures.contains_key(name)));
         }
-        Ok(())
+        result
+    }
+
+    /// Returns the hashes in the names of the figures that no other file names.
+    fn unnamed_figures(&self) -> BTreeSet<String> {
+        let (mut hashes, mut figure_files, mut pages) =
+            (BTreeSet::new(), BTreeSet::new(), Vec::new());
+        for (name, written) in &self.index.files {
+            match as_figure(name, written) {
+                Some((_, figure)) => {
+                    hashes.insert(figure.to_owned());
+                    figure_files.insert(self.path.join(name));
+                }
+                None => pages.push(self.path.join(name)),
+            }
+        }
+
+        // A subfolder may be the output of another call, or hold a copy of this one.
+        let is_ignored = |path: &Path| path.ends_with(INDEX) || figure_files.contains(path);
+        unnamed(hashes, &self.path, pages.into_iter(), is_ignored)
     }
 
     pub fn add_figure(&mut self, entry: &Entry) {

@@ -4,6 +4,7 @@ mod figure;
 mod folder;
 mod paths;
 pub mod program_file;
+mod references;
 mod render;
 mod script;
 
@@ -18,12 +19,12 @@ use super::replaced::hash;
 use super::{BAD_INPUT, CommandResult, NOT_WRITTEN, Report, text};
 use bivalent_playground::export::{ProgramDiagnostics, ResolvedBlock, block_diagnostics};
 use bivalent_playground::notation::fences::{Blocks, Fence};
-use bivalent_wire::link::block::BlockError;
+use bivalent_wire::link::block::{BlockError, starts_with_settings};
 use bivalent_wire::link::snippet::{FIGURES, Snippet, is_local_address};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ColourTheme, phrase, say};
 use indicatif::{ProgressBar, ProgressIterator};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::env;
 use std::fs::{self, File};
 use std::io::{self, Read};
@@ -34,9 +35,9 @@ const MAX_FILE_MIB: u64 = 64;
 /// The address to which GIFs link if neither `--home` nor a block names one.
 const DEFAULT_HOME: &str = "/bivalent/";
 
-const SKIPPED: Phrase = phrase!(
-    "this block is skipped: to convert it, start it with ```bivalent after a blank line, outside any indented section or directive",
-    "已跳过这个代码块：如需转换，请在空行之后以 ```bivalent 开头，并且不要放在缩进的段落或指令里"
+const UNREADABLE: Phrase = phrase!(
+    "this block cannot be converted: start it with ```bivalent after a blank line, outside any indented section or directive. To quote it instead, put it inside a longer fence",
+    "无法转换这个代码块：请在空行之后以 ```bivalent 开头，并且不要放在缩进的段落或指令里。如果只想引用它，请在外面再套一层更长的围栏"
 );
 
 const SKIPPED_DIAGRAM: Phrase = phrase!(
@@ -139,12 +140,17 @@ struct Page {
     recipe: Recipe,
     /// True if the conversion gave a warning, which the next one must repeat.
     has_warned: bool,
-    /// The names of all its figures.
-    figures: BTreeSet<String>,
     /// The figures that the folder lacked.
     new_figures: Vec<Rc<Recorded>>,
     /// The copy of `embed.js`, if the figures have no host.
     script: Option<Output>,
+}
+
+impl Page {
+    fn files(&self) -> impl Iterator<Item = &Output> {
+        let of_figures = self.new_figures.iter().flat_map(|figure| &figure.files);
+        [&self.output].into_iter().chain(of_figures).chain(&self.script)
+    }
 }
 
 impl Conversion<'_> {
@@ -163,16 +169,20 @@ impl Conversion<'_> {
         // The lock is a file, which a refused call should not leave behind.
         if !self.arguments.out.join(FIGURES).exists() {
             pages.retain(|page| self.may_write(page));
+            if pages.is_empty() {
+                return Ok(());
+            }
         }
-        if pages.is_empty() {
-            return Ok(());
-        }
+
         let _lock = self.folder.lock()?;
-        // A figure may move from one page to a later one, so nothing is deleted before the end.
-        let mut replaced = BTreeSet::new();
-        let written = pages.iter().try_for_each(|page| self.write(page, &mut replaced));
-        let deleted = written.and_then(|()| self.folder.delete_unused(replaced));
-        deleted.and(self.folder.save_index())
+        pages.retain(|page| self.may_write(page));
+        let announced = self.folder.announce(pages.iter().flat_map(Page::files));
+        let written = announced.and_then(|()| pages.iter().try_for_each(|page| self.write(page)));
+
+        // An old figure may show what its author has hidden since, so an error must not keep it.
+        let (out, notices) = (&self.arguments.out, &mut self.report.notices);
+        let deleted = self.folder.delete_unnamed(out, notices, self.language);
+        written.and(deleted).and(self.folder.save_index())
     }
 
     /// Returns the hash of all that a page depends on, apart from the programs that it names.
@@ -187,7 +197,7 @@ impl Conversion<'_> {
 
     /// Returns the page that an earlier call has made from the same inputs.
     fn find_unchanged(&mut self, path: &Path, source: &str, name: &str) -> Option<Page> {
-        let (content, figures, recipe) = self.folder.page(name)?;
+        let (content, recipe) = self.folder.page(name)?;
         let is_same_program = |(file, known): (&String, &String)| {
             program_file::read(path, file, self.language)
                 .is_ok_and(|it| hash(it.as_bytes()) == *known)
@@ -203,7 +213,6 @@ impl Conversion<'_> {
             output: Output { name: name.to_owned(), content, source: fs::canonicalize(path).ok() },
             recipe: recipe.clone(),
             has_warned: false,
-            figures: figures.clone(),
             new_figures: Vec::new(),
             script: recipe.is_standalone.then(|| script::standalone(self.embed_script)),
         })
@@ -213,7 +222,7 @@ impl Conversion<'_> {
     fn convert(&mut self, path: &Path, source: &str, name: String) -> Option<Page> {
         let (options, language) = (&self.arguments.options, self.language);
         let (earlier_notices, earlier_text) = (self.report.notices.len(), self.report.text.len());
-        let fences = self.find_figures(path, source);
+        let (fences, has_unreadable) = self.find_figures(path, source);
         let mut block_count = fences.len();
         let mut figures = Vec::new();
         let mut new_figures = Vec::new();
@@ -233,7 +242,8 @@ impl Conversion<'_> {
                     new_figures.extend(self.recorded.get(&entry.recording.name).cloned());
                     figures.push((fence, figure, entry));
                 }
-                Err(error) if fence.is_sequence_diagram() => {
+                // Mermaid knows no settings, and so would publish what they hide.
+                Err(error) if fence.is_sequence_diagram() && !starts_with_settings(&fence.text) => {
                     self.warn(&format!("{} ({})", located(error), KEPT.say(language)));
                     block_count -= 1;
                 }
@@ -253,7 +263,7 @@ impl Conversion<'_> {
                 }
             }
         }
-        if figures.len() < block_count {
+        if has_unreadable || figures.len() < block_count {
             return None;
         }
 
@@ -262,26 +272,28 @@ impl Conversion<'_> {
             inputs: self.hash_inputs(path, source),
             programs: figures.iter().flat_map(|(_, figure, _)| figure.programs.clone()).collect(),
             block_count,
+            figures: figures.iter().map(|(.., entry)| entry.recording.name.clone()).collect(),
             is_standalone: home.is_none() && options.format == Format::Embed && block_count > 0,
             verdicts: self.report.text[earlier_text..].to_owned(),
         };
         let has_warned = self.report.notices.len() > earlier_notices;
 
         let script = recipe.is_standalone.then(|| script::standalone(self.embed_script));
-        let names = figures.iter().map(|(.., entry)| entry.recording.name.clone()).collect();
         let text = render::replace(source, &self.replacements(&name, home.as_deref(), figures));
         let text = if options.html { render::to_html(&text) } else { text };
         let output =
             Output { name, content: text.into_bytes(), source: fs::canonicalize(path).ok() };
-        Some(Page { output, recipe, has_warned, figures: names, new_figures, script })
+        Some(Page { output, recipe, has_warned, new_figures, script })
     }
 
-    /// Returns the blocks to convert, and warns of those that are skipped.
-    fn find_figures(&mut self, path: &Path, source: &str) -> Vec<Fence> {
+    /// Returns the blocks to convert, and true if it has reported one that CommonMark does not see.
+    /// The page would hold all of its text.
+    fn find_figures(&mut self, path: &Path, source: &str) -> (Vec<Fence>, bool) {
         let (name, takes_mermaid) = (path.display(), self.arguments.options.mermaid);
         let blocks = Blocks::scan(source);
-        for line in blocks.skipped_blocks("bivalent") {
-            self.warn(&format!("{name}:{line}: {}", SKIPPED.say(self.language)));
+        let unreadable = blocks.skipped_blocks("bivalent");
+        for line in &unreadable {
+            self.fail(&format!("{name}:{line}: {}", UNREADABLE.say(self.language)));
         }
         if takes_mermaid {
             for line in blocks.skipped_diagrams() {
@@ -291,7 +303,7 @@ impl Conversion<'_> {
 
         let mut fences = blocks.fences;
         fences.retain(|it| it.is_in("bivalent") || takes_mermaid && it.is_sequence_diagram());
-        fences
+        (fences, !unreadable.is_empty())
     }
 
     /// Resolves a block of the file `page`, and records its figure unless it exists.
@@ -328,8 +340,7 @@ impl Conversion<'_> {
         if self.arguments.force {
             return true;
         }
-        let figure_files = page.new_figures.iter().flat_map(|figure| &figure.files);
-        for output in [&page.output].into_iter().chain(figure_files).chain(&page.script) {
+        for output in page.files() {
             if let Some(why) = self.folder.conflict(output, self.language) {
                 let path = self.arguments.out.join(&output.name);
                 let path = path.display();
@@ -344,15 +355,12 @@ impl Conversion<'_> {
         true
     }
 
-    /// Writes a page with its figures, and adds those that it no longer uses to `replaced`.
-    fn write(&mut self, page: &Page, replaced: &mut BTreeSet<String>) -> io::Result<()> {
-        if !self.may_write(page) {
-            return Ok(());
-        }
+    /// Writes a page with its figures.
+    fn write(&mut self, page: &Page) -> io::Result<()> {
         let mut made = 0;
         for figure in &page.new_figures {
             if self.folder.figure(&figure.entry.recording.name).is_none() {
-                figure.files.iter().try_for_each(|file| self.folder.add_file(file))?;
+                figure.files.iter().try_for_each(|file| self.folder.add_file(file, None))?;
                 self.folder.add_figure(&figure.entry);
                 made += 1;
             }
@@ -360,7 +368,7 @@ impl Conversion<'_> {
 
         let out = self.arguments.out.join(&page.output.name);
         let (out, kept) = (out.display(), page.recipe.block_count - made);
-        if page.figures.iter().any(|name| self.folder.figure(name).is_none()) {
+        if page.recipe.figures.iter().any(|name| self.folder.figure(name).is_none()) {
             self.fail(&say!(
                 self.language,
                 "{out} needs a figure that another call has just deleted: run this command again",
@@ -370,11 +378,11 @@ impl Conversion<'_> {
         }
 
         if let Some(script) = &page.script {
-            self.folder.add_file(script)?;
+            self.folder.add_file(script, None)?;
         }
         // The index is published with the figures, and a warning may quote what they hide.
         let recipe = (!page.has_warned).then(|| page.recipe.clone());
-        replaced.extend(self.folder.add_page(&page.output, &page.figures, recipe)?);
+        self.folder.add_file(&page.output, recipe)?;
         self.report.text += &say!(
             self.language,
             "{out} (figures: {made} made, {kept} unchanged)\n",

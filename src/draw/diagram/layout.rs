@@ -7,6 +7,7 @@ use crate::scene::geometry::{Point, Rect, lerp, unit_direction};
 use crate::scene::id_spaces::id_space_of;
 use crate::scene::labels::value_look;
 use bivalent_wire::compact::CompactCollect;
+use bivalent_wire::link::figure::hides_process;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{
     BandFailure, BandToken, DiagramAxis, EventKind, EventLabel, EventMessage, EventView,
@@ -77,7 +78,7 @@ impl LayoutCache {
 
     /// Leaves out kinds of message and processes, such as `p4`, unless no process would remain.
     pub fn hiding(mut self, hidden: &[String]) -> Self {
-        let shown = self.order.iter().copied().filter(|p| !hidden.contains(&format!("p{p}")));
+        let shown = self.order.iter().copied().filter(|p| !hides_process(hidden, *p));
         let shown: Vec<u32> = shown.collect();
         if !shown.is_empty() {
             self.set_order(shown);

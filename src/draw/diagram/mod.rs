@@ -34,8 +34,8 @@ pub use hit::{DiagramHit, NavigationDirection, find_neighbour_event, hit_test};
 pub use layout::{ArrowEnd, CutReordering, DiagramInput, DiagramLayout, LayoutCache};
 pub use paint::{DiagramHighlights, DragPreview, Painting, draw_diagram, paint};
 pub use picture::{
-    DiagramPicture, HistoryBoard, HistoryOutline, PictureOptions, directions, draw_history,
-    draw_history_board, draw_run, outline_history,
+    CONTEXT_STEPS, DescribedArrow, DiagramPicture, HistoryBoard, HistoryOutline, PictureOptions,
+    directions, draw_history, draw_history_board, draw_run, list_arrows, outline_history,
 };
 pub use plan::{DiagramPlan, PlanOptions};
 pub use sketch::render_sketch_svg;

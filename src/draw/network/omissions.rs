@@ -2,6 +2,7 @@
 
 use super::marker::is_tampered_with;
 use crate::scene::look::Surface;
+use bivalent_wire::link::figure::hides_process;
 use bivalent_wire::{LossView, MessageView, RunView};
 use std::collections::BTreeSet;
 
@@ -27,7 +28,7 @@ impl Omissions {
             return Self::default();
         }
 
-        let is_hidden = |id: &u32| view.hidden.contains(&format!("p{id}"));
+        let is_hidden = |id: &u32| hides_process(&view.hidden, *id);
         let mut processes: BTreeSet<u32> =
             view.processes.iter().map(|process| process.id).filter(is_hidden).collect();
         if processes.len() == view.processes.len() {

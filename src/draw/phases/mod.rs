@@ -24,6 +24,7 @@ use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::labels::{badge_text, value_look};
 use crate::scene::target::ClickTarget;
 use crate::scene::text::bold_width;
+use bivalent_wire::link::figure::hides_process;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     ChartMark, ChartMessage, ChartPhase, ChartView, Fate, NULL_REQUEST, Outage, OutageKind,
@@ -191,7 +192,7 @@ impl<'a> Painter<'a> {
     fn new(run: &'a RunView, chart: &'a PhaseChart, options: PhaseOptions<'a>) -> Self {
         let client = chart.client.as_ref().map(|client| client.process);
         let mut rows: Vec<u32> = client.into_iter().chain(0..chart.replicas).collect();
-        rows.retain(|p| !run.hidden.contains(&format!("p{p}")));
+        rows.retain(|p| !hides_process(&run.hidden, *p));
         let has_client = client.is_some_and(|client| rows.contains(&client));
 
         let is_narrow = options.width < NARROW_WIDTH;

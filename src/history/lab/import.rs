@@ -45,6 +45,10 @@ impl ImportedHistory {
         &self.record
     }
 
+    pub fn record_mut(&mut self) -> &mut RecordedHistory {
+        Arc::make_mut(&mut self.record)
+    }
+
     pub fn description(&self, language: Language) -> String {
         let mut sentences = vec![self.describe_size(language)];
         sentences.extend(self.describe_excerpt(language));
@@ -149,7 +153,7 @@ impl ImportedHistory {
         self.drawn_clients().into_iter().map(|client| self.record.client_name(client)).collect()
     }
 
-    fn drawn_clients(&self) -> BTreeSet<u32> {
+    pub fn drawn_clients(&self) -> BTreeSet<u32> {
         let client = |index: &usize| match self.record.failure_at(*index) {
             Some(failure) => failure.client,
             None => self.record.client_number(*index),

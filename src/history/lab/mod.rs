@@ -17,6 +17,7 @@
 //! further registers. An edit prefixed with `~` joins the previous undo group, so that one undo reverts a whole drag.
 
 mod check;
+mod clients;
 mod drawing;
 mod edit;
 mod excerpt;
@@ -28,6 +29,7 @@ mod tests;
 mod view;
 
 pub use crate::{RecordedHistory, is_history};
+pub use clients::FileClient;
 pub use excerpt::ONLY_EXCERPT;
 pub use gallery::gallery;
 pub use link::link_of;

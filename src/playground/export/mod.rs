@@ -22,7 +22,7 @@ mod text;
 pub(crate) use crate::notation::block::block_link;
 pub use crate::notation::block::{
     ProgramDiagnostics, ResolvedBlock, block_diagnostics, block_start, block_warnings,
-    locate_figure_error, located_figure_warnings, resolve_block, without_files,
+    locate_figure_error, locate_figure_warning, resolve_block, without_files,
 };
 pub use crate::what_if::{fix_verdicts, judge_fixes};
 pub use figure::{

@@ -41,7 +41,7 @@ pub fn poster_svg<'a>(
         return poster(link);
     }
 
-    let outgoing = outgoing_link(link, Extent::Figure)?;
+    let outgoing = outgoing_link(FigureSource { link, file }, Extent::Figure)?;
     let Document::Run(mut run) = Document::open(&outgoing.link)? else { return poster(link) };
     let end = if super::figure::opens_at_start(link) { 0 } else { run.shared_end() };
     run.seek(end);

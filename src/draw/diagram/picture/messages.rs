@@ -10,8 +10,16 @@ use std::collections::BTreeMap;
 /// The maximum number of messages that are listed. The others are counted.
 const MAX_LISTED: usize = 30;
 
-/// Describes each arrow with its sender and receiver, in the order of sending.
-pub fn list(run: DiagramInput<'_>, language: Language) -> Vec<String> {
+/// An arrow in words, with its sender and receiver.
+#[derive(Clone, Debug, PartialEq)]
+pub struct DescribedArrow {
+    /// The step that sends its message.
+    pub step: u32,
+    pub text: String,
+}
+
+/// Describes each arrow, in the order of sending.
+pub fn describe_all(run: DiagramInput<'_>, language: Language) -> Vec<DescribedArrow> {
     // The last mention of a message has the content that arrived, even if that was forged.
     let mut messages = BTreeMap::new();
     for (_, event) in run.events.range(run.cache.planned_steps.clone()) {
@@ -25,10 +33,17 @@ pub fn list(run: DiagramInput<'_>, language: Language) -> Vec<String> {
         arrows.filter_map(|arrow| Some((*messages.get(arrow.id.as_str())?, arrow.end))).collect();
     drawn.compact_sort_by_key(|(message, _)| message.sent_step);
 
-    let listed = drawn.iter().take(MAX_LISTED);
-    let mut lines: Vec<String> =
-        listed.map(|(message, end)| describe(run.view, message, *end, language)).collect();
-    if let more @ 1.. = drawn.len() - lines.len() {
+    let described = |(message, end): (&EventMessage, ArrowEnd)| DescribedArrow {
+        step: message.sent_step,
+        text: describe(run.view, message, end, language),
+    };
+    drawn.into_iter().map(described).collect()
+}
+
+/// Lists the first arrows, and counts the others.
+pub fn list_arrows(arrows: &[DescribedArrow], language: Language) -> Vec<String> {
+    let mut lines: Vec<String> = arrows.iter().take(MAX_LISTED).map(|it| it.text.clone()).collect();
+    if let more @ 1.. = arrows.len() - lines.len() {
         lines.push(say!(language, "and {more} more", "另有 {more} 条消息"));
     }
     lines

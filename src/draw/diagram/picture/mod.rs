@@ -11,6 +11,7 @@ pub(crate) use history::draw_history_thumbnail;
 pub use history::{
     HistoryBoard, HistoryOutline, draw_history, draw_history_board, outline_history,
 };
+pub use messages::{DescribedArrow, list_arrows};
 
 use super::camera::{Camera, LEFT_PADDING, Margins, RunExtent};
 use super::clocks::Timestamps;
@@ -46,7 +47,7 @@ const MAX_LENGTH: f64 = 2400.0;
 const MIN_READABLE_SCALE: f64 = 0.8;
 
 /// The number of steps before a figure's first that are drawn, because they lead to it.
-const CONTEXT_STEPS: u32 = 40;
+pub const CONTEXT_STEPS: u32 = 40;
 
 /// The choices for a whole diagram.
 #[derive(Clone, Copy)]
@@ -142,6 +143,8 @@ pub struct DiagramPicture {
     /// The messages, or the arrows of a history, in words for screen readers. A long list ends with
     /// the number of those that it leaves out.
     pub messages: Vec<String>,
+    /// All messages of a run that are drawn.
+    pub arrows: Vec<DescribedArrow>,
     /// The processes and messages of a run on which a click acts.
     pub targets: Vec<ClickTarget>,
     layers: [usize; 3],
@@ -162,6 +165,7 @@ impl DiagramPicture {
             dropped_words,
             plan: DiagramPlan::default(),
             messages: Vec::new(),
+            arrows: Vec::new(),
             targets: Vec::new(),
             layers,
             camera: *camera,
@@ -286,7 +290,8 @@ pub fn draw_run(
     if figure.comparison.is_none() {
         key::append(&mut picture, entries, options.padding());
     }
-    let messages = messages::list(run, language);
+    let arrows = messages::describe_all(run, language);
+    let messages = list_arrows(&arrows, language);
     let targets = targets::list(run, &camera);
-    DiagramPicture { plan: cache.plan, messages, targets, ..picture }
+    DiagramPicture { plan: cache.plan, messages, arrows, targets, ..picture }
 }

@@ -4,9 +4,9 @@ use crate::components::{Popover, quiet_span, state_setter, toggle_chip};
 use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use bivalent_draw::id_space_of;
-use bivalent_wire::link::figure::{Figure, TimeDirection};
+use bivalent_wire::link::figure::{Figure, TimeDirection, place_word};
 use bivalent_wire::words::Language;
-use bivalent_wire::{RunView, say};
+use bivalent_wire::{ProcessView, RunView, say};
 use yew::prelude::*;
 
 /// A checkbox for each process and each kind of message.
@@ -24,7 +24,7 @@ pub fn filters(
         let onchange = onchange.reform(move |_| next.clone());
         html! { <label><input type="checkbox" {checked} disabled={checked && is_last} {onchange} />{ title }</label> }
     };
-    let processes = view.processes.iter().map(|it| (format!("p{}", it.id), &it.name));
+    let processes = view.processes.iter().map(|it| (process_word(view, figure, it), &it.name));
     let is_last = processes.clone().filter(|(item, _)| is_shown(item)).count() == 1;
     let kinds = view.kinds.iter().enumerate().map(|(index, (kind, title))| {
         let count = view.outline.kind_counts.get(index);
@@ -45,6 +45,19 @@ pub fn filters(
             </fieldset>
         </div>
     }
+}
+
+/// Returns the word that hides a process. A figure refuses `p2` if that may be another's name.
+fn process_word(view: &RunView, figure: &Figure, process: &ProcessView) -> String {
+    let (number, place) = (format!("p{}", process.id), place_word(process.id));
+    if let Some(used) = figure.hidden.iter().find(|word| **word == number || **word == place) {
+        return used.clone();
+    }
+
+    // A trace also has identifiers, which the view lacks.
+    let may_be_name = view.trace.is_some()
+        || view.processes.iter().any(|other| other.name.eq_ignore_ascii_case(&number));
+    if may_be_name && process.name != number { place } else { number }
 }
 
 #[derive(PartialEq, Properties)]

@@ -24,7 +24,7 @@ mod warnings;
 mod what_if;
 
 pub(super) use comparison::in_panel;
-pub(super) use record::opens_at_start;
+pub(super) use record::{last_overlay_step, opens_at_start};
 pub use report::render_report;
 pub use source::FigureSource;
 pub use warnings::{ExportWarning, WarningSubject, figure_warnings, run_warnings};
@@ -33,6 +33,7 @@ use super::ExportError;
 use super::animation::Animation;
 use super::film::{StageDelta, SvgNode};
 use super::gate::{Extent, OutgoingLink, outgoing_link};
+use bivalent_draw::DescribedArrow;
 use bivalent_wire::link::figure::{
     CaptionPause, Figure, FigureFiles, FigureViews, LOOP_PAUSE_MS, TimeDirection,
 };
@@ -72,6 +73,10 @@ pub struct Film {
     summary: String,
     /// The messages of a diagram in words, for screen readers.
     messages: Vec<String>,
+    /// The arrows of a trace, which the description of a still picture lists.
+    arrows: Vec<DescribedArrow>,
+    /// The sentences that give the reason for a history's verdict, which only the last frame shows.
+    reason: Vec<String>,
     /// True for a trace or a comparison whose author gave it no title. Its default one is not shown.
     is_untitled: bool,
     /// True if the only frame has panels with their own verdicts and captions.
@@ -85,8 +90,6 @@ pub struct Film {
     pub(crate) first: u32,
     /// True if the frames are steps of a run, as opposed to hops or operations.
     is_run: bool,
-    /// True if the run replays a trace.
-    is_trace: bool,
     /// The failed property, if the figure names only that.
     at_issue: Option<String>,
     pause: CaptionPause,
@@ -171,6 +174,11 @@ pub enum FilmError {
     Property { name: String, known: String },
     #[error("there is no `{word}` to hide; there are: {known}")]
     Hidden { word: String, known: String },
+    /// A word such as `p2` is the number of one process and the name of another.
+    #[error(
+        "`{word}` could be a name, or a number that counts from 0: write the place of the process to hide instead: {places}"
+    )]
+    Ambiguous { word: String, places: String },
     #[error("this overlay network takes too long to simulate: choose fewer nodes or actions")]
     Work,
     /// A what-if cannot be played, for the given reason.
@@ -201,6 +209,9 @@ impl LocalizedError for FilmError {
             }
             Self::Property { name, known } => format!("没有性质 `{name}`；可用的有：{known}"),
             Self::Hidden { word, known } => format!("没有可隐藏的 `{word}`；可用的有：{known}"),
+            Self::Ambiguous { word, places } => format!(
+                "`{word}` 既可能是名字，也可能是从 0 开始的编号：请改写要隐藏的进程的位置：{places}"
+            ),
             Self::WhatIf(why) => why.clone(),
             Self::NothingToCompare => "对比图至少需要两幅分图：请加一行 `what if:`".to_owned(),
             Self::NoComparison(label) => {
@@ -238,8 +249,8 @@ impl Film {
         if Figure::of_link(source.link).comparison.is_some() {
             return Self::record(source, language);
         }
-        let link = &unseal(&outgoing_link(source.link, Extent::Figure)?.link);
-        record::record(FigureSource { link, ..source }, language, None)
+        let OutgoingLink { link, file, .. } = outgoing_link(source, Extent::Figure)?;
+        record::record(FigureSource { link: &unseal(&link), file: file.as_deref() }, language, None)
     }
 
     /// Records a link whose results this process has written.
@@ -247,7 +258,7 @@ impl Film {
         source: FigureSource<'_>,
         language: Language,
     ) -> Result<Self, ExportError> {
-        let outgoing = outgoing_link(source.link, Extent::Figure)?;
+        let outgoing = outgoing_link(source, Extent::Figure)?;
         let link = &unseal(&outgoing.link);
         let figure = Figure::of_link(link);
         if let Some(label) = &figure.comparison {
@@ -259,8 +270,14 @@ impl Film {
             return Err(FilmError::NoComparison(panel.question).into());
         }
 
-        let film = record::record(FigureSource { link, ..source }, language, None)?;
+        let file = outgoing.file.as_deref();
+        let film = record::record(FigureSource { link, file }, language, None)?;
         Ok(Self { what_ifs: what_if::record_all(link, &film)?, outgoing, ..film })
+    }
+
+    /// Returns a warning for each caption and note that the figure omits.
+    pub(crate) fn omission_warnings(&self, language: Language) -> Vec<ExportWarning> {
+        self.outgoing.warnings(language)
     }
 
     pub(crate) fn last_step(&self) -> u32 {

@@ -4,8 +4,8 @@ use super::super::film::{StageDelta, StageRecorder};
 use super::{Layout, MAX_STEPS, Target, WIDTHS, pair};
 use crate::{Session, recent_events};
 use bivalent_draw::{
-    ClickTarget, DiagramPicture, EventCache, GraphOptions, GridOptions, KeyEntry, Look,
-    PhaseOptions, PictureOptions, Point, QuorumPicture, Shape, ShapeTone, Size, Surface,
+    ClickTarget, DescribedArrow, DiagramPicture, EventCache, GraphOptions, GridOptions, KeyEntry,
+    Look, PhaseOptions, PictureOptions, Point, QuorumPicture, Shape, ShapeTone, Size, Surface,
     SvgElement, describe_replicas, draw_graph, draw_grid, draw_history, draw_log_grid,
     draw_measurements, draw_phases, draw_quorums, draw_route, draw_routing_table, draw_run,
     draw_skew, path_element, shapes_element, text_element,
@@ -47,6 +47,8 @@ pub struct Picture {
     pub left_out: BTreeSet<u32>,
     /// The messages of a diagram at its first width, in words.
     pub messages: Vec<String>,
+    /// The arrows of a trace's diagram at its first width.
+    pub arrows: Vec<DescribedArrow>,
 }
 
 /// Returns a layout for each width, with all pictures.
@@ -100,7 +102,7 @@ pub fn run_picture(
     let is_panel = options.figure.comparison.is_some();
     let look = Look { is_panel, ..Look::new(Surface::Card, &Vec::from_iter(views.iter())) };
     let mut left_out = BTreeSet::new();
-    let mut messages = None;
+    let (mut messages, mut arrows) = (None, None);
     if view == ViewKind::Diagram {
         let events: EventCache =
             recent_events(session, MAX_STEPS + 1, language).into_iter().collect();
@@ -112,6 +114,8 @@ pub fn run_picture(
                 run.value_bands.is_some() && !picture.dropped_words.is_empty();
             if run.trace.is_none() {
                 left_out.extend(picture.plan.left_out(&events));
+            } else {
+                arrows.get_or_insert(picture.arrows);
             }
             messages.get_or_insert(picture.messages);
         }
@@ -129,8 +133,8 @@ pub fn run_picture(
                 Figure { time: Some(whole.time), properties: None, ..options.figure.clone() };
         }
     }
-    let messages = messages.unwrap_or_default();
-    Picture { view, look, canvases: canvases.into(), left_out, messages }
+    let (messages, arrows) = (messages.unwrap_or_default(), arrows.unwrap_or_default());
+    Picture { view, look, canvases: canvases.into(), left_out, messages, arrows }
 }
 
 /// Returns the canvases with the frames of a history's steps, and its reason in sentences.

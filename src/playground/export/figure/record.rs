@@ -6,7 +6,7 @@ use super::pictures::{self, Canvas, Picture};
 use super::{FigureSource, Film, FilmError, MAX_STEPS, Moment, WIDTHS, code};
 use crate::what_if::failure;
 use crate::{Document, OpenError, Session};
-use bivalent_draw::{Look, PictureOptions, Surface, draw_large_ring, outline_history};
+use bivalent_draw::{Look, PictureOptions, Surface, draw_large_ring, list_arrows, outline_history};
 use bivalent_overlay::open::OverlaySession;
 use bivalent_session::story;
 use bivalent_wire::compact::CompactSort;
@@ -32,7 +32,8 @@ const MIN_FRAME_MS: u32 = 20;
 const MAX_OVERLAY_BATCHES: u32 = 200;
 const OVERLAY_BATCH: u64 = 100_000;
 
-/// Records a link without its what-ifs. The link of a what-if comes with that and its original.
+/// Records a link that has passed the gate, without its what-ifs.
+/// The link of a what-if comes with that and its original.
 pub fn record(
     FigureSource { link, file }: FigureSource<'_>,
     language: Language,
@@ -71,8 +72,7 @@ pub fn record(
         }
         Document::Overlay(overlay) => record_overlay(overlay, &figure, language)?,
         Document::History(editor) => {
-            // The file's sentences would name a hidden client.
-            if let Some(file) = file.filter(|_| figure.hidden.is_empty()) {
+            if let Some(file) = file {
                 editor.restore_file(file);
             }
             record_history(&editor.view(language), &figure, language)?
@@ -114,6 +114,7 @@ pub fn record_stage(
         canvases: vec![canvas],
         left_out: Default::default(),
         messages: Vec::new(),
+        arrows: Vec::new(),
     };
     completed(replay.record(session, whole, vec![picture], on_step), &figure, language)
 }
@@ -137,21 +138,13 @@ fn completed(recording: Film, figure: &Figure, language: Language) -> Film {
         captions: figure.captions.iter().filter_map(caption).collect(),
         ..recording
     };
-    film.summary = describe(&film);
 
     // The reason of a history stands only in its picture.
-    if film.views.first == ViewKind::History && !film.messages.is_empty() {
-        let reason = film.messages.join(language.gap());
-        film.summary = [film.summary.as_str(), &reason].join(language.gap());
-        film.messages.clear();
+    if film.views.first == ViewKind::History {
+        film.reason = std::mem::take(&mut film.messages);
     }
-    film.description = film.summary.clone();
-
-    // A trace has no verdicts and no outcome, so its messages are all that its poster says.
-    if film.is_trace && !film.messages.is_empty() {
-        let messages = film.messages.join(&say!(language, "; ", "；"));
-        film.description += &say!(language, " Messages: {messages}.", "消息：{messages}。");
-    }
+    film.summary = summarize(&film, film.poster, true);
+    film.description = describe(&film, film.poster);
     film
 }
 
@@ -159,21 +152,44 @@ fn titles(bugs: &[InjectedBug]) -> Vec<String> {
     bugs.iter().map(|bug| bug.title.clone()).collect()
 }
 
-/// Describes the poster in sentences.
-fn describe(film: &Film) -> String {
+/// Describes the still picture of a frame, and nothing that only later frames show.
+pub fn describe(film: &Film, index: usize) -> String {
+    if film.is_comparison {
+        return film.description.clone();
+    }
+    let language = film.language;
+    let mut description = summarize(film, index, index + 1 == film.frame_count());
+
+    // A trace has no verdicts and no outcome, so its messages are all that its picture says.
+    let sent = film.arrows.partition_point(|arrow| arrow.step <= film.first + index as u32);
+    if sent > 0 {
+        let messages = list_arrows(&film.arrows[..sent], language);
+        let messages = single_line(&messages.join(&say!(language, "; ", "；")));
+        description += &say!(language, " Messages: {messages}.", "消息：{messages}。");
+    }
+    description
+}
+
+/// Describes a frame in sentences, without its messages. The reason of a history ends them if
+/// `has_reason`.
+fn summarize(film: &Film, index: usize, has_reason: bool) -> String {
     let language = film.language;
     let title = film.title.trim_end_matches(['.', '。']);
     let view = film.views.title(language);
-    let verdicts =
-        film.moments[film.poster].verdicts.iter().map(|it| verdict_in_words(it, language));
+    let verdicts = film.moments[index].verdicts.iter().map(|it| verdict_in_words(it, language));
     let heading = match film.is_untitled {
         true => title.to_owned(),
         false => say!(language, "{view}: {title}", "{view}：{title}"),
     };
-    let caption = film.has_poster_caption().then(|| film.caption_at(film.poster).1.to_owned());
+    let caption = film.has_poster_caption().then(|| film.caption_at(index).1.to_owned());
     let rule = film.off_rule.as_ref().map(|rule| rule.summary(language));
     let parts = [heading].into_iter().chain(rule).chain(film.bugs.clone()).chain(caption);
-    as_sentences(parts.chain(verdicts).collect(), language)
+    let mut summary = as_sentences(parts.chain(verdicts).collect(), language);
+
+    for sentence in film.reason.iter().filter(|_| has_reason) {
+        summary.extend([language.gap(), sentence]);
+    }
+    summary
 }
 
 /// Adds the verdict to a property whose picture marks it by an icon alone.
@@ -354,6 +370,7 @@ impl RecordingPlan<'_> {
 
         let diagram = pictures.iter().find(|picture| !picture.messages.is_empty());
         let messages = diagram.map_or_default(|picture| picture.messages.clone());
+        let arrows = diagram.map_or_default(|picture| picture.arrows.clone());
         let mut layouts = pictures::layouts(pictures);
         if figure.comparison.is_none() {
             key.append_to(&mut layouts);
@@ -361,8 +378,8 @@ impl RecordingPlan<'_> {
         Film {
             bugs: titles(&whole.other_bugs()),
             messages,
+            arrows,
             is_run: true,
-            is_trace: whole.trace.is_some(),
             is_untitled: whole.trace.is_some() && figure.title == Some(whole.algorithm),
             name: whole.protocol,
             title: whole.title,
@@ -513,6 +530,11 @@ fn record_history(
         messages,
         ..Film::default()
     })
+}
+
+/// Returns the last step of a large overlay's figure, unless that cannot be recorded.
+pub fn last_overlay_step(overlay: &mut OverlaySession, figure: &Figure) -> Option<u32> {
+    record_overlay(overlay, figure, Language::English).ok().map(|film| film.last_step())
 }
 
 fn record_overlay(

@@ -5,7 +5,7 @@ use super::cascade::Cascade;
 use super::panels::{self, Panel};
 use super::parts::{flatten, parts};
 use super::style::{SCENE_STYLES, colours};
-use super::{Film, Layout};
+use super::{Film, Layout, record};
 use bivalent_draw::{
     Point, Size, SvgElement, escape_markup as escape, round_to_tenths, sentence_case, spread_marks,
     svg_opening, text_width, wrap_text,
@@ -213,6 +213,11 @@ pub fn render(
     let mut still = Still::new(film, index, theme);
     still.picture(layout, Point::new(0.0, frame.picture_top));
     still.surround(&frame, layout, kind);
+
+    // The frames of an animation share one description.
+    if kind == StillKind::Frame {
+        still.index = film.poster;
+    }
     still.finish(Size::new(frame.width, frame.height(layout, kind)))
 }
 
@@ -235,7 +240,7 @@ pub fn render_slide(film: &Film, layout: &Layout, index: usize, theme: ColourThe
 /// Renders all frames. Each part of the picture is drawn once, however many frames show it.
 pub fn render_animation(film: &Film, layout: &Layout, theme: ColourTheme) -> Animation {
     let frame = Frame::new(film, layout.size.0);
-    let mut still = Still::new(film, 0, theme);
+    let mut still = Still::new(film, film.poster, theme);
     let size = Size::new(frame.width, frame.height(layout, StillKind::Frame));
     let mut animation = Animation::new(still.opening(size), film.stops().collect());
 
@@ -257,6 +262,7 @@ pub fn render_animation(film: &Film, layout: &Layout, theme: ColourTheme) -> Ani
 /// Renders a panel for each caption, or for the poster if there is none.
 pub fn render_panels(film: &Film, layout: &Layout, theme: ColourTheme) -> String {
     let stops: Vec<usize> = film.key_frames().collect();
+    let last = stops[stops.len() - 1];
     let columns = stops.len().div_ceil(stops.len().div_ceil(MAX_COLUMNS));
     let panel = |(nth, frame): (usize, usize)| Panel {
         label: format!("({})", Stop::letter(nth)),
@@ -272,6 +278,9 @@ pub fn render_panels(film: &Film, layout: &Layout, theme: ColourTheme) -> String
     let mut still = Still::new(film, 0, theme);
     still.heading(&frame);
     still.picture(&grid, Point::new(0.0, frame.panels_top()));
+
+    // The grid has only one frame, but shows the run up to its last stop.
+    still.index = last;
     still.finish(Size::new(frame.width, frame.panels_top() + f64::from(grid.size.1)))
 }
 
@@ -337,9 +346,10 @@ impl<'a> Still<'a> {
 
     /// Returns the opening tag, the title, the description and the background.
     fn opening(&self, size: Size) -> String {
-        let Film { title, description, language, .. } = self.film;
+        let Film { title, language, .. } = self.film;
+        let description = record::describe(self.film, self.index);
         let paper = self.cascade.colour("sheet");
-        svg_opening(size, title, description, language.tag(), &paper)
+        svg_opening(size, title, &description, language.tag(), &paper)
     }
 
     fn picture(&mut self, layout: &Layout, corner: Point) {

@@ -2,35 +2,53 @@
 //!
 //! The operations of a hidden client stay, because the verdicts depend on them.
 
-use super::Extent;
-use super::hide::{self, Item};
-use super::run::set_hidden;
+use super::hide::{self, Item, Names};
+use super::{Extent, Reduction};
 use crate::export::FilmError;
-use bivalent_history::lab::HistoryEditor;
+use bivalent_history::lab::{FileClient, HistoryEditor};
 use bivalent_wire::link::block::Block;
 use bivalent_wire::link::figure::format_list;
 use bivalent_wire::link::fragment::LinkFragment;
-
 use bivalent_wire::words::Language::English;
 use bivalent_wire::{HistoryView, OperationView, object_name};
 
-/// Reduces `block`, which `editor` was opened from.
+/// Reduces the link that `editor` was opened from. If that is an excerpt of `file`, the file loses
+/// the hidden names too.
 pub fn keep_shown(
-    block: &mut Block,
-    editor: &HistoryEditor,
-    extent: Extent,
+    reduction: &mut Reduction<'_>,
+    editor: &mut HistoryEditor,
+    file: Option<&mut HistoryEditor>,
 ) -> Result<(), FilmError> {
     let view = editor.view(English);
-    let name = |client: u32| view.clients.get(client as usize).cloned();
-    let clients = view.operations.iter().map(|operation| operation.client);
-    let names: Vec<_> =
-        clients.map(|it| (name(it).unwrap_or_else(|| it.to_string()), Item::Process(it))).collect();
-    let mut hidden = hide::resolve(&block.figure.hidden, &names)?;
-    let words = hidden.iter().map(Item::word).collect();
+    let mut names = Names::default();
+    for client in view.operations.iter().map(|operation| operation.client) {
+        let name = view.clients.get(client as usize).cloned();
+        names.shown.push((name.unwrap_or_else(|| client.to_string()), Item::Process(client)));
+    }
+
+    if let Some(file) = &file {
+        editor.restore_file(file);
+    }
+    let clients = editor.file_clients();
+    let item_of = |it: &FileClient| it.row.map_or(Item::UndrawnClient(it.number), Item::Process);
+    names.shown.extend(clients.iter().map(|client| (client.name.clone(), item_of(client))));
+
+    let mut hidden = reduction.hidden_items(&names)?;
+    if let Some(file) = file {
+        let hidden_clients = clients.iter().filter(|client| hidden.contains(&item_of(client)));
+        file.remove_client_names(&hidden_clients.map(|client| client.number).collect::<Vec<_>>());
+    }
+
+    let is_figure = reduction.extent == Extent::Figure;
+    if is_figure {
+        let to = reduction.block.figure.to.unwrap_or(u32::MAX);
+        reduction.keep_shown_captions(to.min(view.operations.len() as u32));
+    }
 
     // A built-in history is public, and a what-if is compared with the verdict on the whole.
-    let has_what_ifs = block.figure.what_ifs.as_ref().is_some_and(|all| !all.is_empty());
-    let may_cut = extent == Extent::Figure && view.scenario.is_none() && !has_what_ifs;
+    let may_cut = is_figure && view.scenario.is_none() && !reduction.has_what_ifs();
+    let block = &mut reduction.block;
+    block.figure.hidden = hide::words_for(&hidden, &block.figure.hidden);
     let count = block.figure.to.map(|to| to as usize);
     if let Some(count) = count.filter(|count| may_cut && *count < view.operations.len()) {
         let mut operations = view.operations.clone();
@@ -42,9 +60,8 @@ pub fn keep_shown(
         hidden.extend(later.iter().filter(is_later).map(|it| Item::Process(it.client)));
     }
 
-    set_hidden(block, &hidden);
-    // A client without operations has no line, and so cannot be hidden.
-    block.figure.hidden = words;
+    // A client without operations has no line, and so only loses its name.
+    hide::remove_names(&mut block.figure, &hidden);
     if !hidden.is_empty() && !view.clients.is_empty() {
         let shown_name =
             |(client, name): (u32, &String)| match hidden.contains(&Item::Process(client)) {

@@ -1,9 +1,8 @@
 //! Traces the errors and warnings of a figure back to the lines of its block.
 
-use crate::export::{ExportError, ExportWarning, FilmError, WarningSubject, figure_warnings};
+use crate::export::{ExportError, ExportWarning, FilmError, WarningSubject};
 use bivalent_protocols::diagram::trace::Trace;
-use bivalent_wire::link::block::{Block, BlockError, BlockLines};
-use bivalent_wire::say;
+use bivalent_wire::link::block::{Block, BlockError, BlockLines, POINT_AT};
 use bivalent_wire::words::{Language, LocalizedError};
 
 /// Places the reason why a block's figure cannot be recorded.
@@ -22,7 +21,9 @@ pub fn locate_figure_error(
     let line = lines.line_of(|key| match error {
         ExportError::Figure(FilmError::View(_)) => key == "view",
         ExportError::Figure(FilmError::Property { .. }) => key == "show",
-        ExportError::Figure(FilmError::Hidden { .. }) => key == "hide",
+        ExportError::Figure(FilmError::Hidden { .. } | FilmError::Ambiguous { .. }) => {
+            key == "hide"
+        }
         ExportError::Figure(FilmError::Order { .. } | FilmError::Length(_)) => key == "from",
         ExportError::Figure(FilmError::WhatIf(why)) => why.contains(&format!("“{key}”")),
         ExportError::Figure(FilmError::NothingToCompare) => key == "compare",
@@ -35,30 +36,16 @@ pub fn locate_figure_error(
     BlockError { line, message: error.explain(language) }
 }
 
-/// Returns the warnings about the runs and captions of a figure that has the steps `first` to `last`.
-pub fn located_figure_warnings(
-    block: &Block,
+/// Places a warning about a block's figure.
+pub fn locate_figure_warning(
     lines: &BlockLines,
-    link: &str,
-    (first, last): (u32, u32),
-    language: Language,
-) -> Vec<BlockError> {
-    let steps = block.figure.captions.iter().map(|caption| caption.step);
-    let unseen = steps.filter(|step| !(first..=last).contains(step)).map(|step| BlockError {
-        line: lines.line_of(|key| key == step.to_string()),
-        message: say!(
-            language,
-            "the caption of step {step} is not shown: the figure has the steps {first} to {last}",
-            "第 {step} 步的说明文字不会显示：插图只包含第 {first} 至 {last} 步"
-        ),
-    });
-    let located = |ExportWarning { subject, text }| BlockError {
-        line: lines.line_of(|key| match &subject {
-            WarningSubject::Run => key == "do",
-            WarningSubject::Hidden => key == "hide",
-            WarningSubject::WhatIf { question } => key == question,
-        }),
-        message: text,
+    ExportWarning { subject, text }: ExportWarning,
+) -> BlockError {
+    let key = match subject {
+        WarningSubject::Run => "do".to_owned(),
+        WarningSubject::Caption(step) => step.to_string(),
+        WarningSubject::Point(step) => format!("{POINT_AT} {step}"),
+        WarningSubject::WhatIf { question } => question,
     };
-    figure_warnings(link, None, language).into_iter().map(located).chain(unseen).collect()
+    BlockError { line: lines.line_of(|other| other == key), message: text }
 }

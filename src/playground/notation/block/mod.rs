@@ -13,13 +13,13 @@ mod source;
 
 pub(crate) use check::TextChecker;
 pub use convert::to_block;
-pub use locate::{locate_figure_error, located_figure_warnings};
+pub use locate::{locate_figure_error, locate_figure_warning};
 pub use pasted::main_blocks;
 pub(super) use pasted::read_pasted;
 pub(crate) use resolver::has_property;
 
 use self::resolver::{Finding, ReadFile, Resolver};
-use crate::export::{Extent, Film, outgoing_link};
+use crate::export::{Extent, FigureSource, Film, outgoing_link};
 use crate::what_if::judge_all;
 use bivalent_history::lab::HistoryEditor;
 use bivalent_wire::link::block::{Block, BlockError, BlockLines};
@@ -41,11 +41,11 @@ pub struct ResolvedBlock {
     pub source_link: String,
     /// The link to publish.
     pub outgoing_link: String,
-    /// The file of a history of which the links hold only an excerpt.
+    /// The file of a history of which `link` holds only an excerpt, without its hidden names.
     pub history_file: Option<Box<HistoryEditor>>,
     /// The language of the figure.
     pub language: Language,
-    /// The warnings about the program or the notation.
+    /// The warnings about the program or the notation, and about the texts that the figure omits.
     pub warnings: Vec<BlockError>,
 }
 
@@ -82,11 +82,14 @@ pub fn resolve_block(
     }
     let lines = resolver.source.locate_all(&resolver.lines);
     let locate = |error| locate_figure_error(&resolver.block, &lines, &error, language);
-    let outgoing = outgoing_link(&link, Extent::Figure).map_err(locate)?;
+    let source = FigureSource { link: &link, file: resolver.source.history_file.as_deref() };
+    let outgoing = outgoing_link(source, Extent::Figure).map_err(locate)?;
+    let omissions = outgoing.warnings(language).into_iter();
+    warnings.extend(omissions.map(|warning| locate_figure_warning(&lines, warning)));
 
     // Later only the link is left, and an error in a panel could not name its line.
     if resolver.block.figure.comparison.is_some() {
-        Film::record_judged((&link).into(), language).map_err(locate)?;
+        Film::record_judged(source, language).map_err(locate)?;
     }
     Ok(ResolvedBlock {
         block: resolver.block,
@@ -94,7 +97,7 @@ pub fn resolve_block(
         link: if outgoing.omits { unseal(&outgoing.link) } else { link.clone() },
         source_link: link,
         outgoing_link: outgoing.link,
-        history_file: resolver.source.history_file,
+        history_file: outgoing.file,
         language: resolver.figure_language,
         warnings,
     })

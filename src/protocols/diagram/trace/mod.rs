@@ -15,7 +15,7 @@ mod write;
 
 pub use branches::Causality;
 pub use error::TraceError;
-pub use shown::Hidden;
+pub use shown::{Hidden, Start};
 pub use syntax::is_header;
 pub use write::{Fate, TraceWriter};
 

@@ -4,6 +4,7 @@
 //! events remain as steps without texts, so that steps and participants keep their numbers.
 
 use super::build::Numbering;
+use super::syntax::first_word;
 use super::write::{TraceWriter, escape};
 use super::{OTHER_KIND, Trace, TraceMessage, TraceStep, arrow};
 use bivalent_engine::sim::{Action, MessageId};
@@ -17,6 +18,29 @@ pub struct Hidden {
     pub kinds: Vec<String>,
     /// The text of the messages of hidden kinds. A kind is a message's first word, so it must go too.
     pub placeholder: String,
+    pub start: Start,
+}
+
+/// The beginning of a figure. The texts of earlier steps are left out.
+#[derive(Clone, Copy, Default)]
+pub struct Start {
+    /// The first step that is played.
+    pub played: u32,
+    /// The first step that is drawn, which may lead up to that one.
+    pub drawn: u32,
+    /// True if a picture shows the messages in transit, however early they were sent.
+    pub shows_transit: bool,
+}
+
+impl Start {
+    /// Returns the beginning that shows all that either of the two does.
+    pub fn union(self, other: Self) -> Self {
+        Self {
+            played: self.played.min(other.played),
+            drawn: self.drawn.min(other.drawn),
+            shows_transit: self.shows_transit || other.shows_transit,
+        }
+    }
 }
 
 impl Trace {
@@ -46,7 +70,9 @@ impl Trace {
             if let Some(step) = self.step(number) {
                 rewriter.step(number, step);
             }
-            if let Some(caption) = self.captions.get(&number) {
+            if let Some(caption) = self.captions.get(&number)
+                && number >= hidden.start.played
+            {
                 rewriter.writer.directive("caption", caption);
             }
             while let Some(section) = sections.next_if(|section| section.after == number) {
@@ -54,6 +80,20 @@ impl Trace {
             }
         }
         rewriter.finish()
+    }
+
+    /// Returns the messages that no picture shows, because they precede the figure's start.
+    fn earlier_messages(&self, start: Start, last: u32) -> BTreeSet<MessageId> {
+        let steps = (1..=last).zip(&self.steps);
+        let ends: BTreeMap<MessageId, u32> = steps
+            .filter_map(|(number, it)| Some((it.action.affected_message()?, number)))
+            .collect();
+
+        // The description of a step quotes the message that ends in it.
+        let is_shown_later =
+            |id| ends.get(id).map_or(start.shows_transit, |end| *end >= start.played);
+        let earlier = self.messages.iter().filter(|(_, message)| message.sent < start.drawn);
+        earlier.filter(|(id, _)| !is_shown_later(*id)).map(|(id, _)| *id).collect()
     }
 
     /// True if a figure that ends at step `last` draws a section. It is drawn with the next step.
@@ -68,6 +108,7 @@ type ArrowPlace = (u32, Option<MessageId>);
 struct Rewriter<'a> {
     trace: &'a Trace,
     hidden: &'a Hidden,
+    earlier_messages: BTreeSet<MessageId>,
     writer: TraceWriter,
     /// The statement that declares each participant.
     declarations: Vec<String>,
@@ -114,6 +155,7 @@ impl<'a> Rewriter<'a> {
         let mut rewriter = Self {
             trace,
             hidden,
+            earlier_messages: trace.earlier_messages(hidden.start, last),
             writer,
             declarations,
             declared: 0,
@@ -185,7 +227,8 @@ impl<'a> Rewriter<'a> {
 
         // The first statement of an event determines how it is drawn.
         let sends = self.sends.remove(&number).unwrap_or_default();
-        let note = self.note_of(p, step, &sends);
+        let is_drawn = number >= self.hidden.start.drawn;
+        let note = if is_drawn { self.note_of(p, step, &sends) } else { String::new() };
         let notes = &self.trace.notes;
         let form = notes.binary_search_by_key(&number, |it| it.step).ok().map(|it| &notes[it].form);
         let begins_with_note = match form {
@@ -252,7 +295,9 @@ impl<'a> Rewriter<'a> {
         self.numbers.insert(id, number);
 
         self.end_lifelines((*sent, Some(id)));
-        self.arrow(ends, style, *is_crossed, self.substitute(id).unwrap_or(text));
+        let is_earlier = self.earlier_messages.contains(&id);
+        let text = if is_earlier { "" } else { self.substitute(id).unwrap_or(text) };
+        self.arrow(ends, style, *is_crossed, text);
         self.writer.delay(number, ends);
     }
 
@@ -283,8 +328,10 @@ impl<'a> Rewriter<'a> {
         }
     }
 
-    fn section(&mut self, TraceSection { kind, text, .. }: &TraceSection) {
+    fn section(&mut self, TraceSection { kind, text, after, .. }: &TraceSection) {
+        let is_earlier = after + 1 < self.hidden.start.drawn;
         let line = match *kind {
+            SectionKind::Note(..) if is_earlier => return,
             SectionKind::Note(left, right) if (left..=right).all(|p| self.hides(p)) => return,
             SectionKind::Note(left, right) => {
                 self.declare_before(right + 1);
@@ -292,6 +339,7 @@ impl<'a> Rewriter<'a> {
                 format!("Note over {left},{right}: {}", with_breaks(text))
             }
             // The text of a heading begins with its keyword.
+            SectionKind::Open | SectionKind::Branch if is_earlier => first_word(text).0.to_owned(),
             SectionKind::Open | SectionKind::Branch => with_breaks(text),
             SectionKind::Shade(tint) => format!("rect {}", colour(tint)),
             SectionKind::Close => "end".to_owned(),
@@ -421,7 +469,9 @@ sequenceDiagram
         let kinds = Vec::from_iter(whole.kinds.iter().map(|(kind, _)| kind.clone()));
         for p in 0..whole.names.len() as u32 {
             for kinds in [Vec::new(), kinds.clone()] {
-                let hidden = Hidden { participants: [p].into(), kinds, placeholder: "x".into() };
+                let start = Start { played: 3 * p, drawn: 3 * p, shows_transit: false };
+                let hidden =
+                    Hidden { participants: [p].into(), kinds, placeholder: "x".into(), start };
                 let text = whole.shown(u32::MAX, &hidden);
                 assert_eq!(actions(&Trace::parse(&text).expect(&text)), actions(&whole), "{text}");
             }

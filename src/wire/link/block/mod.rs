@@ -50,8 +50,7 @@ const END: &str = "end";
 const PROGRAM: &str = "program";
 /// The protocol that replays a trace, and the parameter that holds it.
 const TRACE: (&str, &str) = ("diagram", "text");
-/// The settings whose values are lists. An item percent-encodes these separators.
-const LISTS: [&str; 5] = ["view", "names", "values", "hide", "show"];
+/// The separators in a list. An item percent-encodes them.
 const SEPARATORS: [char; 3] = [',', '，', '、'];
 
 /// An attribute of the element `<bivalent-run>`. A flag has an empty value.
@@ -171,9 +170,9 @@ impl Block {
         !self.question.is_empty()
     }
 
-    /// Returns the step at which the link opens, if it names one.
+    /// Returns the step at which the link opens, if it names one. An appended field counts.
     pub fn at(&self) -> Option<u32> {
-        self.fields.iter().find_map(|field| field.strip_prefix("at=")?.parse().ok())
+        self.fields.iter().rev().find_map(|field| field.strip_prefix("at=")?.parse().ok())
     }
 
     /// Removes the step at which the link opens, so that the figure lasts as long as its script.

@@ -3,22 +3,18 @@
 use super::settings::{indentation, plain_key};
 use super::{
     AFTER, Block, BlockError, BlockLines, COMPARE, CaptionLine, END, FieldLine, KEEP_CAPTIONS,
-    LISTS, POINT_AT, ProgramLine, ProgramSource, SEPARATORS, StepName, TRACE, WHAT_IF,
-    key_and_value, link_in, mark_items, program_file, starts_program, starts_trace,
+    POINT_AT, ProgramLine, ProgramSource, SEPARATORS, StepName, TRACE, WHAT_IF, key_and_value,
+    link_in, mark_items, program_file, starts_program, starts_trace,
 };
 use crate::link::figure::{
-    Figure, MAX_CAPTION_CHARS, MAX_ENTRIES, MAX_POINT_CHARS, MAX_STEP, MAX_TITLE_CHARS, encode,
-    parse_number,
+    Figure, LineForm, MAX_CAPTION_CHARS, MAX_ENTRIES, MAX_POINT_CHARS, MAX_STEP, MAX_TITLE_CHARS,
+    SETTINGS, Setting, encode, parse_number,
 };
 use crate::link::what_if::{MAX_WHAT_IFS, OWN_LINK, WhatIf};
 use crate::words::{Language, LocalizedError, Phrase, clip};
 use crate::{phrase, say};
 
 const MAX_BYTES: usize = 2 * 1024 * 1024;
-const FIGURE_KEYS: [&str; 14] = [
-    "title", "about", "view", "names", "values", "hide", "time", "from", "to", "poster", "pause",
-    "show", "loop", COMPARE,
-];
 /// The attributes, each with the values that it accepts.
 const ATTRIBUTES: [(&str, &str); 7] = [
     ("id", "a-z, 0-9, -"),
@@ -161,8 +157,8 @@ impl Block {
             line.note_once(if is_field { &written } else { &key }, &mut seen)?;
             match line.caption_step(&key, value, self.caption_count())? {
                 Some(step) => self.figure.set_caption(step, &value.replace(char::is_control, " ")),
-                None if FIGURE_KEYS.contains(&&*key) && !is_field => {
-                    self.set_field(line, &key, value)?
+                None if !is_field && let Some(setting) = Setting::of_line(&key) => {
+                    self.set_field(line, setting, value)?
                 }
                 None if key == END => self.add_caption(line, StepName::Last, value)?,
                 None if (plain_key(&key).as_str(), value) == KEEP_CAPTIONS => {
@@ -254,17 +250,23 @@ impl Block {
         Ok(())
     }
 
-    fn set_field(&mut self, line: &Line<'_>, key: &str, value: &str) -> Result<(), BlockError> {
-        let text = match key {
-            "loop" => u8::from(line.flag(key, value)?).to_string(),
-            "title" | "about" | COMPARE => value.replace('%', "%25"),
-            _ if LISTS.contains(&key) => {
-                let items: Vec<_> = value.split(SEPARATORS).map(str::trim).collect();
-                items.join(",").replace('：', if key == "values" { ":" } else { "：" })
+    fn set_field(
+        &mut self,
+        line: &Line<'_>,
+        setting: &Setting,
+        value: &str,
+    ) -> Result<(), BlockError> {
+        let list = || value.split(SEPARATORS).map(str::trim).collect::<Vec<_>>().join(",");
+        let text = match setting.line {
+            LineForm::Heading | LineForm::Text => value.replace('%', "%25"),
+            LineForm::Word | LineForm::Several => value.to_ascii_lowercase(),
+            LineForm::Flag => {
+                u8::from(line.flag(setting.key().unwrap_or_default(), value)?).to_string()
             }
-            _ => value.to_ascii_lowercase(),
+            LineForm::List => list(),
+            LineForm::Pairs => list().replace('：', ":"),
         };
-        let result = self.figure.set(&format!("fig-{key}"), &text);
+        let result = self.figure.set(setting.field, &text);
         result.map_err(|error| line.error(error.explain(line.language).replacen("fig-", "", 1)))
     }
 
@@ -382,7 +384,8 @@ fn change(
 
 /// Returns the keys that mean the same in every block.
 pub fn own_keys() -> impl Iterator<Item = &'static str> {
-    FIGURE_KEYS.into_iter().chain(ATTRIBUTES.map(|it| it.0)).chain([RUN, END, WHAT_IF])
+    let of_figure = SETTINGS.iter().filter_map(Setting::key);
+    of_figure.chain(ATTRIBUTES.map(|it| it.0)).chain([RUN, END, WHAT_IF])
 }
 
 /// Explains that `key` is neither a key of blocks nor one of the run's `parameters`.

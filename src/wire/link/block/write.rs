@@ -1,7 +1,7 @@
 //! Writes a block.
 
-use super::{AFTER, Block, LISTS, POINT_AT, PROGRAM, SEPARATORS, WHAT_IF};
-use crate::link::figure::{decode, encode};
+use super::{AFTER, Block, POINT_AT, PROGRAM, SEPARATORS, WHAT_IF};
+use crate::link::figure::{LineForm, SETTINGS, decode, encode};
 use crate::link::what_if::{OWN_LINK, WhatIf};
 use std::fmt;
 
@@ -32,19 +32,23 @@ impl Block {
 
     /// Returns the lines of the figure, its attributes, its captions and its what-ifs.
     fn items(&self) -> String {
-        let mut text = String::new();
-        let fields = self.figure.fields();
-        let settings = fields.iter().filter_map(|it| it.strip_prefix("fig-")?.split_once('='));
-        let (heading, others): (Vec<_>, Vec<_>) =
-            settings.partition(|(key, _)| ["title", "about"].contains(key));
-        for (key, value) in heading.into_iter().chain(others) {
-            text += &match key {
-                "if" if value.is_empty() => item("", WHAT_IF, ""),
-                "if" | "point" => continue,
-                "loop" => item("", key, "yes"),
-                _ if LISTS.contains(&key) => item("", key, &list(value)),
-                _ => item("", key, &plain(value)),
+        let (mut text, mut settings) = (String::new(), String::new());
+        for setting in &SETTINGS {
+            let Some((key, value)) = setting.key().zip((setting.write)(&self.figure)) else {
+                continue;
             };
+            match setting.line {
+                LineForm::Heading => text += &item("", key, &plain(&value)),
+                LineForm::Flag => settings += &item("", key, "yes"),
+                LineForm::List | LineForm::Pairs => settings += &item("", key, &list(&value)),
+                LineForm::Text | LineForm::Word | LineForm::Several => {
+                    settings += &item("", key, &plain(&value));
+                }
+            }
+        }
+        text += &settings;
+        if self.figure.what_ifs.as_ref().is_some_and(Vec::is_empty) {
+            text += &item("", WHAT_IF, "");
         }
         for (name, value) in &self.attributes {
             text += &item("", name, if value.is_empty() { "yes" } else { value });

@@ -1,14 +1,16 @@
 //! A figure: the fields of a link that say how to present it in an article.
 //!
-//! None of these fields affects the run or its digests. Their grammar is in `fields.rs`.
+//! None of these fields affects the run or its digests. `settings.rs` declares them.
 
 mod fields;
 mod files;
+mod settings;
 mod views;
 
 pub use fields::{FigureError, format_list, may_exceed_figure, parse_list};
 pub(crate) use fields::{decode, encode, parse_number};
 pub use files::{EncodedGif, FigureFiles, OfferedComparison};
+pub(crate) use settings::{HIDE, Inheritance, LineForm, SETTINGS, Setting};
 pub use views::FigureViews;
 
 use crate::link::what_if::WhatIf;
@@ -54,6 +56,10 @@ impl TimeDirection {
     /// Returns the direction's name in links.
     pub fn name(self) -> &'static str {
         if self.is_down() { "down" } else { "across" }
+    }
+
+    fn parse(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|time| time.name() == name)
     }
 
     pub fn is_down(self) -> bool {
@@ -102,7 +108,8 @@ pub struct Figure {
     pub about: Option<String>,
     /// Values with the names that the author gave them.
     pub values: Vec<(u32, String)>,
-    /// The kinds of message and the processes, such as `p4`, that the diagram leaves out.
+    /// The kinds of message and the processes, such as `p4` or `@5`, that the pictures leave out.
+    /// The gate of the exports translates names into such words.
     pub hidden: Vec<String>,
     /// The direction of time in the diagram; `None` for the one in which it fits.
     pub time: Option<TimeDirection>,
@@ -125,6 +132,17 @@ pub struct Figure {
     pub comparison: Option<String>,
     /// The what-ifs; `None` for those of the built-in scenario.
     pub what_ifs: Option<Vec<WhatIf>>,
+}
+
+/// Returns the word by which `hide` names process `p` by its place, counted from 1, such as `@3`.
+/// Unlike `p2`, it cannot be taken for a name.
+pub fn place_word(p: u32) -> String {
+    format!("@{}", p + 1)
+}
+
+/// True if one of the `hidden` words names process `p` by its number or its place.
+pub fn hides_process(hidden: &[String], p: u32) -> bool {
+    !hidden.is_empty() && (hidden.contains(&format!("p{p}")) || hidden.contains(&place_word(p)))
 }
 
 /// Replaces each word that consists of `prefix` and a number by the name of that number, if any.

@@ -6,13 +6,15 @@
 //!
 //! Each field replaces the original's, and an empty value removes it. The exception is `do`, which
 //! replaces only the interventions after the fork. In `notes`, the step `end` is the last one.
-//! `fig-checked` replaces nothing, and holds the [`FixCheck`].
+//! Of the figure's settings, only `fig-hide` can be replaced. `fig-checked` holds the [`FixCheck`].
 //!
 //! A panel of a comparison may instead have a percent-encoded `link`, and then inherits nothing.
 
 use super::FixCheck;
+use crate::StepNote;
 use crate::link::figure::{
-    MAX_CAPTION_CHARS, MAX_STEP, MAX_TITLE_CHARS, decode, encode, parse_number,
+    HIDE, Inheritance, MAX_CAPTION_CHARS, MAX_STEP, MAX_TITLE_CHARS, Setting, decode, encode,
+    format_list, parse_list, parse_number,
 };
 use crate::link::fragment::{self, LinkEncoding, LinkFragment};
 use serde::{Deserialize, Serialize};
@@ -26,20 +28,6 @@ const CHECKED: &str = "fig-checked";
 pub(crate) const OWN_LINK: &str = "link";
 /// The start of a caption that belongs to the last step.
 const AT_END: &str = "end:";
-
-/// The fields that describe only the original.
-const NOT_INHERITED: [&str; 10] = [
-    "fig-point",
-    "fig-compare",
-    "d",
-    "notes",
-    "fig-if",
-    "fig-title",
-    "fig-about",
-    "fig-to",
-    "fig-poster",
-    "fig-loop",
-];
 
 /// An alternative to a run or history.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -65,7 +53,10 @@ impl WhatIf {
         let mut changes = Vec::new();
         for part in parts {
             let (key, value) = part.split_once('=')?;
-            if !(is_changeable(key) || key == CHECKED) || changes.len() == MAX_CHANGES {
+            let is_replaceable = Setting::of_field(key)
+                .is_some_and(|it| it.inheritance == Inheritance::UnlessReplaced);
+            let is_known = is_changeable(key) || is_replaceable || key == CHECKED;
+            if !is_known || changes.len() == MAX_CHANGES {
                 return None;
             }
             changes.push((key.to_owned(), value.to_owned()));
@@ -130,8 +121,7 @@ impl WhatIf {
 
         let mut fields = vec![("fig-title", encode(&self.question))];
         for (key, value) in original.fields() {
-            let hides_fork = key == "fig-from" && parse_number(value, self.fork).is_none();
-            if !NOT_INHERITED.contains(&key) && !hides_fork {
+            if self.inherits(key, value) {
                 fields.push((key, value.to_owned()));
             }
         }
@@ -154,6 +144,44 @@ impl WhatIf {
         fragment::write(LinkEncoding::Readable, original.name(), &fields)
     }
 
+    /// True if its link takes this field from the original's.
+    fn inherits(&self, key: &str, value: &str) -> bool {
+        // The digests belong to the original's run.
+        let Some(setting) = Setting::of_field(key) else { return key != "d" };
+        match setting.inheritance {
+            Inheritance::Never => false,
+            Inheritance::Always | Inheritance::UnlessReplaced => true,
+            Inheritance::UpToFork => parse_number(value, self.fork).is_some(),
+        }
+    }
+
+    /// Returns the words that it hides in place of the original's.
+    pub fn hidden(&self) -> Option<Vec<String>> {
+        parse_list(self.change(HIDE)?, usize::MAX)
+    }
+
+    /// Replaces the original's hidden words, or inherits them for `None`.
+    pub fn set_hidden(&mut self, words: Option<&[String]>) {
+        self.changes.retain(|(key, _)| key != HIDE);
+        self.changes.extend(words.map(|words| (HIDE.to_owned(), format_list(words))));
+    }
+
+    /// Removes and returns the captions that name a step after `last` by its number.
+    pub fn take_captions_after(&mut self, last: u32) -> Vec<StepNote> {
+        let later = |note: &str| {
+            let (step, text) = note.split_once(':')?;
+            let step = step.parse().ok().filter(|step| *step > last)?;
+            Some(StepNote { step, text: decode(text, MAX_CAPTION_CHARS)? })
+        };
+
+        let mut taken = Vec::new();
+        for (_, notes) in self.changes.iter_mut().filter(|(key, _)| key == "notes") {
+            taken.extend(notes.split(';').filter_map(later));
+            *notes = entries(notes, &|_, note| later(note).is_none());
+        }
+        taken
+    }
+
     /// True if it changes more than the interventions, the last step and the captions.
     pub fn changes_settings(&self) -> bool {
         self.settings_name().is_some()
@@ -163,7 +191,7 @@ impl WhatIf {
     pub fn settings_name(&self) -> Option<String> {
         let keys = self.changes.iter().map(|(key, _)| key.as_str());
         let settings: Vec<&str> = keys
-            .filter(|key| !["do", "at", "notes", Self::LATE_START, CHECKED].contains(key))
+            .filter(|key| !["do", "at", "notes", Self::LATE_START, CHECKED, HIDE].contains(key))
             .collect();
         (!settings.is_empty() && self.own_link().is_none()).then(|| settings.join("-"))
     }

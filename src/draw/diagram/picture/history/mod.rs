@@ -22,7 +22,7 @@ use crate::diagram::words::Words;
 use crate::scene::geometry::{Point, Rect, turned_area};
 use crate::scene::shape::{Primitive, Shape};
 use crate::scene::styles::shapes::{ShapeRole, ShapeTone, shape_style};
-use bivalent_wire::link::figure::{Figure, TimeDirection};
+use bivalent_wire::link::figure::{Figure, TimeDirection, hides_process};
 use bivalent_wire::{
     ConsistencyVerdictView, HistoryView, MAX_OBJECTS, ObjectType, OrderArrow, ProcessView, RunView,
     VerdictStatus, phrase, say,
@@ -117,7 +117,7 @@ pub fn outline_history<'a>(history: &'a HistoryView, figure: &Figure) -> History
 /// True if an operation exists, and its client is not among the `hidden` ones.
 fn is_drawn(history: &HistoryView, hidden: &[String], operation: u32) -> bool {
     let operation = history.operations.get(operation as usize);
-    operation.is_some_and(|it| !hidden.contains(&format!("p{}", it.client)))
+    operation.is_some_and(|it| !hides_process(hidden, it.client))
 }
 
 /// A history as a run without events, whose processes are the lines to draw.

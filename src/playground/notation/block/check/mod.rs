@@ -6,8 +6,8 @@ mod tracks;
 
 use super::convert::to_block;
 use super::resolver::{Finding, Resolver};
-use super::{block_diagnostics, locate_figure_error, located_figure_warnings, without_files};
-use crate::export::{FigureSource, Film};
+use super::{block_diagnostics, locate_figure_error, locate_figure_warning, without_files};
+use crate::export::{FigureSource, Film, figure_warnings};
 use crate::session::packed_program;
 use crate::what_if::{Effort, FixError, OnProgress, judge, with_what_ifs};
 use bivalent_wire::link::block::BlockError;
@@ -143,9 +143,10 @@ impl TextChecker {
         let mut warnings = resolver.program_warnings();
         warnings.extend(resolver.line_warnings());
         if !has_more {
-            let steps = (files.steps.0, files.steps.2);
-            let of_figure = located_figure_warnings(block, lines, &link, steps, language);
-            warnings.extend(of_figure.into_iter().map(|warning| source.locate(warning)));
+            let of_runs = figure_warnings(&link, None, language);
+            for warning in of_runs.into_iter().chain(film.omission_warnings(language)) {
+                warnings.push(source.locate(locate_figure_warning(lines, warning)));
+            }
         }
 
         let tracks = tracks::of_figure(&film, &link, resolver, theme);

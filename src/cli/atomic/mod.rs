@@ -1,14 +1,13 @@
 //! Writes a file wherever the shell's `>` would, but either whole or not at all.
 
+mod access;
+mod signals;
+
 use same_file::Handle;
-use signal_hook::consts::{SIGINT, SIGTERM};
-use signal_hook::flag::{register_conditional_default, register_usize};
-use signal_hook::low_level::emulate_default_handler;
+use signals::without_interruption;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
-use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
 /// Writes to whatever `path` leads to: a new file, an old one, a device or a pipe.
 pub fn write(path: &Path, bytes: &[u8]) -> io::Result<()> {
@@ -45,26 +44,42 @@ fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
 
     without_interruption(|| {
         // The builder's own files would be readable only by their owner.
-        let create = |path: &Path| File::create_new(path);
+        let old = fs::metadata(&path).ok();
+        let create = |path: &Path| access::create(path, old.is_some());
         let created = tempfile::Builder::new().prefix(".bivalent-").make_in(folder, create);
         let mut file = created.map_err(|error| blame_folder(error, folder))?;
 
-        if let Ok(old) = fs::metadata(&path) {
-            // Only the superuser may give a file away, and some file systems have no permissions.
-            #[cfg(unix)]
-            {
-                use std::os::unix::fs::{MetadataExt, fchown};
-                let _ = fchown(file.as_file(), Some(old.uid()), Some(old.gid()));
-            }
-            let _ = file.as_file().set_permissions(old.permissions());
-        }
+        let has_same_access = match &old {
+            Some(old) => access::copy(&path, old, file.as_file())?,
+            None => true,
+        };
         file.as_file_mut().write_all(bytes)?;
 
         // A network file system may report a full disk only now.
-        file.as_file().sync_all()?;
-        file.persist(&path)?;
-        Ok(())
+        match file.as_file().sync_all() {
+            Err(error) if !cannot_sync(&error) => return Err(error),
+            _ => {}
+        }
+        if has_same_access {
+            file.persist(&path)?;
+            return Ok(());
+        }
+
+        // Only the old file itself can keep its readers. The copy has shown that there is room.
+        drop(file);
+        fs::write(&path, bytes)
     })
+}
+
+/// True for the errors of a file system that does not support syncing, such as SMB on macOS.
+fn cannot_sync(error: &io::Error) -> bool {
+    #[cfg(unix)]
+    if let Some(errno) = rustix::io::Errno::from_io_error(error) {
+        use rustix::io::Errno;
+        return [Errno::NOTSUP, Errno::OPNOTSUPP, Errno::NOSYS, Errno::INVAL, Errno::NOTTY]
+            .contains(&errno);
+    }
+    error.kind() == ErrorKind::Unsupported
 }
 
 /// Follows symbolic links to a file that need not exist. The caller has ruled out a cycle.
@@ -87,40 +102,17 @@ fn blame_folder(error: io::Error, folder: &Path) -> io::Error {
     io::Error::new(error.kind(), format!("the folder {} {problem}", folder.display()))
 }
 
-/// The state that the signal handlers share with the thread that writes.
-struct Interrupts {
-    /// True while a signal may end the process at once.
-    are_allowed: Arc<AtomicBool>,
-    /// The signal that has arrived, or 0.
-    pending: Arc<AtomicUsize>,
-}
-
-/// Lets an interrupt end the process only after `work`, which then has removed its temporary file.
-fn without_interruption(work: impl FnOnce() -> io::Result<()>) -> io::Result<()> {
-    static INTERRUPTS: LazyLock<Mutex<Interrupts>> = LazyLock::new(|| {
-        let (are_allowed, pending) = (Arc::new(AtomicBool::new(true)), Arc::default());
-        for signal in [SIGINT, SIGTERM] {
-            // Without the handlers, a signal ends the process at once.
-            let _ = register_usize(signal, Arc::clone(&pending), signal as usize)
-                .and_then(|_| register_conditional_default(signal, Arc::clone(&are_allowed)));
-        }
-        Mutex::new(Interrupts { are_allowed, pending })
-    });
-
-    let interrupts = INTERRUPTS.lock().unwrap_or_else(PoisonError::into_inner);
-    interrupts.are_allowed.store(false, Ordering::SeqCst);
-    let result = work();
-    interrupts.are_allowed.store(true, Ordering::SeqCst);
-
-    match interrupts.pending.load(Ordering::SeqCst) {
-        0 => result,
-        signal => emulate_default_handler(signal as i32),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    #[cfg(unix)]
+    fn only_a_missing_sync_is_no_error() {
+        use rustix::io::Errno;
+        let errors = [Errno::NOTSUP, Errno::INVAL, Errno::NOTTY, Errno::NOSPC, Errno::IO];
+        assert_eq!(errors.map(|it| cannot_sync(&it.into())), [true, true, true, false, false]);
+    }
 
     #[test]
     fn read_only_folder_is_named_as_the_cause() {
