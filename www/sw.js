@@ -56,8 +56,8 @@ addEventListener("fetch", (event) => {
  */
 async function withoutNetwork(request) {
   // A shared run or text only passes through a preview's or a case's page. The browser keeps the fragment.
-  const { pathname, search, hash } = new URL(request.url);
-  const isShared = hash.startsWith("#v1") || pathname.split("/").at(-2) === "previews";
+  const { pathname, search, searchParams, hash } = new URL(request.url);
+  const isShared = hash.startsWith("#v1") || searchParams.has("begin") || pathname.split("/").at(-2) === "previews";
   if (isShared) return Response.redirect(registration.scope + search);
 
   // The notice stays at the requested address, so that a reload leads to the page. Its own addresses are relative to its folder.

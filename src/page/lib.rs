@@ -80,6 +80,7 @@ pub fn start_embed() {
 /// Mounts a component in place of the placeholder that was shown during loading.
 fn mount<C: BaseComponent<Properties = ()>>() {
     yew::set_custom_panic_hook(Box::new(report_panic));
+    location::remove_query_mark();
     let container = browser::document().and_then(|document| document.get_element_by_id("app"));
     if let Some(container) = container {
         browser::save_placeholder(&container);

@@ -185,7 +185,7 @@ test("Share offers the challenge, then the win, which its reader gets as a story
   await click(handle(page, 0));
   await solved(page);
   const address = await sharedText(page);
-  assert.match(address, /\?exercise=commit-in-doubt#v1.*crash/);
+  assert.match(address, /\?begin&exercise=commit-in-doubt#v1.*crash/);
   await (await openShare(page)).getByLabel("Send only the challenge").check();
   assert.match(await sharedText(page), /\?exercise=commit-in-doubt$/);
 

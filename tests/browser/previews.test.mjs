@@ -84,5 +84,7 @@ test("such a page opens the playground, and the share sheet leads to it", async 
   assert.match(shared, /crash\.1/);
   assert.ok(shared.startsWith(`${url}previews/paxos.en.html`), shared);
   await page.goto(shared);
-  await until(() => page.url() === url + shared.split(".html")[1], "the same query and fragment");
+  await until(() => page.url() === url + new URL(shared).hash, "the same link");
+  await page.goto(shared.slice(0, shared.indexOf("#")));
+  await page.locator(".toast", { hasText: "link is incomplete" }).waitFor();
 });

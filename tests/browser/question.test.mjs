@@ -53,7 +53,7 @@ test("a teacher makes a question, and a student sees nothing of what follows bef
   assert.deepEqual(await question.locator(".answer:visible").allTextContents(), ["p0Not quite", "p1Correct"]);
   await question.getByText("p0 is <i>late</i>.").waitFor();
   await until(async () => (await where(student))[0] > 4, "the run to go on by itself");
-  assert.equal(student.url(), link, "loaded again, it asks again");
+  assert.equal(student.url(), link.replace("?begin#", "#"), "loaded again, it asks again");
   await question.getByRole("button", { name: "Close the question" }).click();
   await question.waitFor({ state: "detached" });
   await until(() => !student.url().includes("ask="), "the run's own address");

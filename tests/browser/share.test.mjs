@@ -233,7 +233,7 @@ test("a played run is shared as a story that fits a phone, and its sender's relo
 
   const { hash } = new URL(address);
   assert.equal(unsealed(hash).replace("&fig-view=stage,diagram", ""), link);
-  assert.equal(new URL(address).search, "");
+  assert.equal(new URL(address).search, "?begin");
   const reader = await open(hash, { ...options, simple: true });
   await reader.locator(".story h1", { hasText: /coordinator p0 crashes, and .* blocked/ }).waitFor();
   const { y, height } = await reader.locator(".sentence.is-stuck").boundingBox();
@@ -343,7 +343,7 @@ test("a link that is shared while an action still plays ends at its outcome", as
   const address = page.locator(".link-field").last();
   await address.waitFor();
   const { outcome } = await runView(page);
-  assert.match(await until(() => address.inputValue(), "the link"), new RegExp(`^[^?]*#v1/.*&at=${outcome.step}&`));
+  assert.match(await until(() => address.inputValue(), "the link"), new RegExp(`^[^?]*\\?begin#v1/.*&at=${outcome.step}&`));
 });
 
 test("a prepared run that is still playing is shared to its end", async (t) => {

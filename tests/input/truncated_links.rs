@@ -1,8 +1,9 @@
 //! Tests that no truncation of a shared link goes unnoticed, and that its seal changes nothing else.
 
 use bivalent::session::{Document, Link, course::task, gallery};
+use bivalent::wire::link::block::Block;
 use bivalent::wire::link::fragment::{
-    FragmentError, LinkEncoding, LinkFragment, as_written, pack, seal, unseal,
+    FragmentError, LinkEncoding, LinkFragment, as_written, is_cut, pack, seal, seal_address, unseal,
 };
 use bivalent::wire::{EditorLink, Question, Worksheet};
 use bivalent::words::Language::{Chinese, English};
@@ -61,9 +62,6 @@ fn cuts(link: &str) -> Vec<String> {
 
 /// Returns what the page says about a link when it opens it.
 fn notices(link: &str) -> String {
-    if let Err(error) = Question::of_link(link) {
-        return error.explain(English);
-    }
     match Document::open_leniently(link) {
         Ok(Document::Run(mut run)) => run.view_without_outcome(English).warnings.concat(),
         Ok(mut other) => serde_json::to_string(&other.view(English)).expect("it is data"),
@@ -87,6 +85,77 @@ fn page_reports_every_cut_of_a_run_history_or_overlay() {
 #[test]
 fn page_reports_every_cut_of_a_task_or_solution() {
     tasks_and_solutions().iter().for_each(|link| assert_page_notices_every_cut(link));
+}
+
+#[test]
+fn every_prefix_of_a_shared_address_with_its_mark_says_that_it_was_cut() {
+    for page in ["https://example.org/previews/paxos.en.html", "http://a/embed.html?lang=en"] {
+        for link in documents().into_iter().chain(tasks_and_solutions()) {
+            let address = seal_address(&format!("{page}{link}"));
+            assert_eq!(unseal(&address), format!("{page}{link}"));
+            assert_eq!(seal_address(&address), address);
+
+            let mark = address.find("?begin").expect("a mark") + "?begin".len();
+            assert!(mark <= address.find('#').expect("a link"), "{address}");
+            for cut in (mark..address.len()).map(|end| &address[..end]) {
+                assert!(is_cut(cut) && is_cut(&seal_address(&unseal(cut))), "{cut}");
+            }
+
+            // The tests above open the longer prefixes.
+            for end in mark..=address.find("#v1").expect("a link") + "#v1/history?b".len() {
+                let arrived = unseal(&address[..end]);
+                let link = &arrived[arrived.find('#').expect(&arrived)..];
+                assert!(notices(link).contains("truncated"), "{arrived}");
+            }
+        }
+    }
+}
+
+#[test]
+fn shared_sheet_or_text_that_is_cut_before_its_fields_is_an_error() {
+    let arrived = |link: &str| unseal(&format!("https://example.org/?begin{link}"));
+    assert!(notices(&arrived("#v1/sheet")).contains("truncated"));
+    assert_matches!(EditorLink::read(&arrived("#v1/write")), Some(Err(_)));
+}
+
+#[test]
+fn block_keeps_no_mark_of_its_address() {
+    let address = seal_address("https://example.org/#v1/paxos?fig-title=Mine");
+    let (block, _) = Block::parse(&address, English).expect("a valid block");
+    assert!(!block.to_string().contains("begin"), "{block}");
+}
+
+#[test]
+fn link_without_fields_gets_no_mark() {
+    for address in ["https://example.org/?lesson=log", "https://example.org/#v1/raft"] {
+        assert_eq!(seal_address(address), address);
+    }
+}
+
+#[test]
+fn sealed_link_with_an_ellipsis_in_its_middle_is_cut() {
+    let sealed = seal(RUN);
+    for ellipsis in ["…", "%E2%80%A6", "..."] {
+        for start in ["#v1/paxos?begin&n", "#v1/paxos?begin&n=3&name=duel&do=2:cr"] {
+            assert!(sealed.starts_with(start));
+            let received = format!("{start}{ellipsis}12&at=10&.end");
+            assert!(is_cut(&received), "{received}");
+            assert!(notices(&received).contains("truncated"), "{received}");
+        }
+
+        let titled = format!("{RUN}&fig-title=Wait{ellipsis}what&notes=2:So{ellipsis}on");
+        assert_eq!(unseal(&seal(&titled)), titled);
+    }
+}
+
+#[test]
+fn sealed_link_survives_the_encoding_of_forms() {
+    let address = format!("https://example.org/{RUN}&fig-title=2f%2B1%20votes&notes=2:a%20b");
+    let received = seal_address(&address).replace("begin", "begin=").replace("%20", "+");
+    assert_eq!(unseal(&received), address);
+
+    let by_hand = format!("{RUN}&fig-title=2f+1");
+    assert_eq!(as_written(&by_hand), by_hand);
 }
 
 #[test]

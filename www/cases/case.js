@@ -3,7 +3,8 @@
 
 (() => {
   // A shared run or text names its case's page, so that chat programs show that preview.
-  if (location.hash.startsWith("#v1")) return location.replace(`../${location.search}${location.hash}`);
+  const isShared = location.hash.startsWith("#v1") || new URLSearchParams(location.search).has("begin");
+  if (isShared) return location.replace(`../${location.search}${location.hash}`);
 
   /** @param {string} selector */
   const find = (selector) => /** @type {HTMLElement} */ (document.querySelector(selector));

@@ -23,7 +23,7 @@ use std::path::{Path, PathBuf};
 /// look for the image on the target page. A shared link brings its own query and run, but a query
 /// that only a chat program has added leads nowhere.
 const REDIRECT_SCRIPT: &str = "\
-const isShared = location.hash || /[?&](exercise|lesson|algorithm)=/.test(location.search);
+const isShared = location.hash || /[?&](begin\\b|(exercise|lesson|algorithm)=)/.test(location.search);
 location.replace(isShared ? `../${location.search}${location.hash}` : document.querySelector(\"a\").href);
 ";
 

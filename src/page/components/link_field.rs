@@ -5,7 +5,7 @@ use super::text_button;
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::texts;
-use bivalent_wire::link::fragment::seal;
+use bivalent_wire::link::fragment::seal_address;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
@@ -24,7 +24,7 @@ pub struct LinkFieldProps {
 #[component]
 pub fn LinkField(props: &LinkFieldProps) -> Html {
     let LinkFieldProps { title, address } = props;
-    let address = &AttrValue::from(seal(address));
+    let address = &AttrValue::from(seal_address(address));
     let language = use_page_context().language;
     html! {
         <CopyField label={texts::SCENARIO_URL_LABEL.say(language)} text={address.clone()} copy={texts::COPY_LINK_LABEL}>

@@ -1,7 +1,7 @@
 //! Where the page runs, its address, and the browser's history.
 
 use super::browser::{has_element, window};
-use bivalent_wire::link::fragment::unseal;
+use bivalent_wire::link::fragment::{unseal, without_query_mark};
 use wasm_bindgen::{JsCast, JsValue};
 
 /// Returns true if the page is embedded in a host page.
@@ -19,6 +19,16 @@ pub fn is_single_file() -> bool {
 /// Returns the link in the URL fragment, including `#` and without its seal, or an empty string.
 pub fn url_fragment() -> String {
     unseal(&literal_url_fragment())
+}
+
+/// Removes the mark that a shared address has in its query. The page keeps unknown parameters, so
+/// every later address without a link would count as truncated.
+pub fn remove_query_mark() {
+    let Some(window) = window() else { return };
+    let address = window.location().href().ok().and_then(|it| without_query_mark(&it));
+    if let Some((address, history)) = address.zip(window.history().ok()) {
+        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&address));
+    }
 }
 
 /// Returns the URL fragment as the address bar shows it.

@@ -4,7 +4,7 @@ use crate::components::{on_set, system_share_button, use_copy_field};
 use crate::context::use_page_context;
 use crate::platform::location;
 use crate::texts;
-use bivalent_wire::link::fragment::seal;
+use bivalent_wire::link::fragment::seal_address;
 use bivalent_wire::link::snippet::is_local_address;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -71,7 +71,7 @@ pub struct LinkTabProps {
 pub fn LinkTab(LinkTabProps { link, choice, more }: &LinkTabProps) -> Html {
     let language = use_page_context().language;
     let OfferedLink { title, address, about } = link;
-    let address = &AttrValue::from(seal(address));
+    let address = &AttrValue::from(seal_address(address));
     let label = texts::SCENARIO_URL_LABEL.say(language);
     let copy = use_copy_field(label.into(), address.clone(), texts::COPY_LINK_LABEL, 1);
     let is_on_disk = location::is_single_file() && location::page_url().starts_with("file:");

@@ -11,7 +11,7 @@
 //! network (`overlay/open/link.rs`). Only the page reads the question (`question/`). A link is
 //! untrusted input: its size is limited, it is never evaluated, and parsing never panics.
 
-pub use super::seal::seal;
+pub use super::seal::{seal, seal_address, without_query_mark};
 pub use super::transit::{as_written, unseal};
 
 use super::seal::{has_first_mark, intact_part};

@@ -1,15 +1,20 @@
 //! Marks both ends of a link that leaves the app, so that its reader notices a truncation.
 //!
 //! ```text
-//! sealed = "v1/" name "?begin&" fields ( "&.end" / question )
-//!        / "v1z/begin&" packed question
+//! sealed  = "v1/" name "?begin&" fields ( "&.end" / question )
+//!         / "v1z/begin&" packed question
+//! address = page "?begin" [ "&" query ] "#" sealed
 //! ```
 //!
-//! A link with `begin` is whole only if it has `.end` or a question, which has a terminator of its
-//! own. Unlike a length or a checksum, the marks let people edit and append fields by hand.
+//! A link with `begin` is whole only if it has `.end` or a question with its own terminator.
+//! Unlike a length or a checksum, the marks let people edit and append fields by hand. An address
+//! repeats the first mark in its query, which reveals a cut before the link's fields.
 //!
 //! Every link that leaves Bivalent is sealed, and the marks are removed on arrival. Storage keys
 //! and editions therefore never contain them.
+
+use super::transit::percent_decoded;
+use crate::course::question::has_whole_question;
 
 const BEGIN: &str = "begin";
 /// The last field. No key starts with a dot, so no truncated field looks like it.
@@ -38,12 +43,69 @@ pub fn seal(link: &str) -> String {
     format!("{head}{BEGIN}&{fields}&{END}")
 }
 
+/// Returns the address of a page with the marks of its link, and with the first mark in its query.
+pub fn seal_address(address: &str) -> String {
+    let sealed = seal(address);
+    let has_fields = has_fields(&sealed);
+    let Some((page, link)) = sealed.split_once('#').filter(|_| has_fields) else { return sealed };
+
+    let (path, mut query) = split_query(page);
+    query.retain(|parameter| !is_first_mark(parameter));
+    query.insert(0, BEGIN);
+    format!("{path}?{}#{link}", query.join("&"))
+}
+
+/// Returns an address without the mark in its query, or `None` if it has none. A link that has lost
+/// all its fields gets that mark instead, and so stays truncated.
+pub fn without_query_mark(address: &str) -> Option<String> {
+    let (page, link) = address.split_once('#').unwrap_or((address, ""));
+    let is_address = page.contains("://") && !page.contains(char::is_whitespace);
+    let (path, mut query) = split_query(page);
+    if !is_address || !query.iter().any(|parameter| is_first_mark(parameter)) {
+        return None;
+    }
+
+    query.retain(|parameter| !is_first_mark(parameter));
+    let page = match query.is_empty() {
+        true => path.to_owned(),
+        false => format!("{path}?{}", query.join("&")),
+    };
+
+    let link = percent_decoded(link);
+    if has_fields(&link) {
+        return Some(format!("{page}#{link}"));
+    }
+    let name = link.strip_prefix("v1/").unwrap_or_default().trim_end_matches('?');
+    Some(format!("{page}#v1/{name}?{BEGIN}"))
+}
+
+/// Splits an address without a fragment into its path and the parameters of its query.
+fn split_query(page: &str) -> (&str, Vec<&str>) {
+    let (path, query) = page.split_once('?').unwrap_or((page, ""));
+    (path, query.split('&').filter(|parameter| !parameter.is_empty()).collect())
+}
+
+/// True for the first mark. A program that rewrites a query gives it an empty value.
+fn is_first_mark(field: &str) -> bool {
+    field.trim_end_matches('=') == BEGIN
+}
+
+/// True if a program has rewritten the link's fields as those of a form.
+pub(super) fn is_encoded_as_form(link: &str) -> bool {
+    let first = split_before_fields(link).and_then(|(_, fields)| fields.split_once('&'));
+    first.is_some_and(|(first, _)| first.strip_suffix('=') == Some(BEGIN))
+}
+
+fn has_fields(link: &str) -> bool {
+    split_before_fields(link).is_some_and(|(_, fields)| !fields.is_empty())
+}
+
 /// Returns a link without its marks, or `None` if it lacks one of them.
 pub(super) fn without_marks(link: &str) -> Option<String> {
     let (head, fields) = split_before_fields(link)?;
     let fields = after_first_mark(fields)?;
 
-    let is_whole = fields.contains(QUESTION) || fields.split('&').any(|field| field == END);
+    let is_whole = fields.split('&').any(|field| field == END) || has_whole_question(link);
     let kept: Vec<&str> = fields.split('&').filter(|field| *field != END).collect();
     is_whole.then(|| [head, &kept.join("&")].concat())
 }
@@ -87,7 +149,8 @@ pub(super) fn intact_part(link: &str) -> Option<String> {
 }
 
 fn after_first_mark(fields: &str) -> Option<&str> {
-    fields.strip_prefix(BEGIN)?.strip_prefix('&')
+    let (first, rest) = fields.split_once('&')?;
+    is_first_mark(first).then_some(rest)
 }
 
 fn is_packed_head(head: &str) -> bool {

@@ -2,7 +2,7 @@
 
 use crate::link::block::Attribute;
 use crate::link::figure::FigureFiles;
-use crate::link::fragment::seal;
+use crate::link::fragment::{seal, seal_address};
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
 use std::net::IpAddr;
@@ -145,7 +145,7 @@ impl Snippet<'_> {
 
 /// Returns an iframe of any address.
 pub fn iframe(address: &str, title: &str, width: &str, height: u32) -> String {
-    let [address, title, width] = [&seal(address), title, width].map(escape);
+    let [address, title, width] = [&seal_address(address), title, width].map(escape);
     format!(
         "<iframe src=\"{address}\" title=\"{title}\" width=\"{width}\" \
          height=\"{height}\" frameborder=\"0\" loading=\"lazy\" \
@@ -251,7 +251,7 @@ mod tests {
         );
         assert_eq!(snippet.element(), element);
         assert_eq!(snippet.markdown("gif"), format!("[![{alt}](./duel.gif)]({run}&n=3&at=4&.end)"));
-        let frame = "embed.html?lang=zh-Hans&amp;theme=dark&amp;autoplay=#v1/paxos?\
+        let frame = "embed.html?begin&amp;lang=zh-Hans&amp;theme=dark&amp;autoplay=#v1/paxos?\
                      begin&amp;n=3&amp;at=4&amp;.end\"";
         assert!(snippet.iframe().contains(frame), "{}", snippet.iframe());
     }

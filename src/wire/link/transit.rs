@@ -15,6 +15,9 @@ const PLAIN_FIELDS: [&str; 7] = ["at=", "d=", "fig-view=", "n=", "seed=", "name=
 /// Chinese puts no space after these, so a link detector takes the following words too.
 const CHINESE_PUNCTUATION: [char; 9] = ['。', '，', '：', '；', '！', '？', '、', '”', '）'];
 
+/// The forms of the sign that stands for the middle of a shortened link.
+const ELLIPSES: [&str; 3] = ["…", "%E2%80%A6", "..."];
+
 /// Returns a link as its sender's app wrote it, before it was [sealed](seal::seal). A truncated
 /// link keeps its first mark.
 pub fn as_written(link: &str) -> String {
@@ -25,17 +28,59 @@ pub fn as_written(link: &str) -> String {
 /// Like [`as_written`], but only changes a sealed link that is whole, and one that was cut just
 /// before its first mark. Any other link may be a storage key as it stands.
 pub fn unseal(link: &str) -> String {
-    seal::without_marks(&repaired(link)).unwrap_or_else(|| seal::with_lost_mark(link))
+    let whole = seal::without_marks(&repaired(link));
+    whole.or_else(|| seal::without_query_mark(link)).unwrap_or_else(|| seal::with_lost_mark(link))
 }
 
 fn repaired(link: &str) -> String {
     // The words after a link may contain `#`, and the mark itself may be percent-encoded.
     let link = link.trim().replace("&amp;", "&");
     let link = percent_decoded(seal::until_last_mark(&link)).replace("&amp;", "&");
+    let link = seal::without_query_mark(&link).unwrap_or(link);
     let link = seal::until_last_mark(&link);
     let (page, fragment) = link.split_at(link.rfind('#').map_or(0, |hash| hash + 1));
-    let fragment = with_separators(fragment);
+    let mut fragment = with_separators(fragment);
+
+    // A link without marks may have been written by hand, and then means what it says.
+    if seal::has_first_mark(&fragment) {
+        fragment = until_ellipsis(&fragment).to_owned();
+    }
+    if seal::is_encoded_as_form(&fragment) {
+        fragment = with_spaces(&fragment);
+    }
     [page, without_sentence(without_tracking(&fragment))].concat()
+}
+
+/// Returns the fragment up to the place at which a chat program has shortened it for display.
+fn until_ellipsis(fragment: &str) -> &str {
+    let mut start = 0;
+    for field in fragment.split('&') {
+        let ellipsis = ELLIPSES.iter().filter_map(|sign| field.find(sign)).min();
+        if let Some(at) = ellipsis.filter(|at| !may_be_text(&field[..*at])) {
+            return &fragment[..start + at];
+        }
+        start += field.len() + 1;
+    }
+    fragment
+}
+
+/// True if a field that begins with `start` may continue with a user's own words.
+fn may_be_text(start: &str) -> bool {
+    match start.split_once('=') {
+        None => false,
+        Some(("do", actions)) => actions.rsplit(';').next().is_some_and(|it| it.contains("ask.")),
+        Some(_) => !PLAIN_FIELDS.iter().any(|key| start.starts_with(key)),
+    }
+}
+
+/// Undoes the encoding of forms, which writes every space of a text as `+`. Bivalent itself encodes
+/// a plus sign.
+fn with_spaces(fragment: &str) -> String {
+    let restore = |field: &str| match field.starts_with("fig-") || field.starts_with("notes=") {
+        true => field.replace('+', "%20"),
+        false => field.to_owned(),
+    };
+    fragment.split('&').map(restore).collect::<Vec<_>>().join("&")
 }
 
 /// Undoes the percent-encoding that some programs apply only to `=`, `;` and `:`. Inside a text
@@ -87,7 +132,7 @@ fn notes_with_separators(notes: &str) -> String {
 }
 
 /// Undoes the percent-encoding that some programs apply to the `/`, `?` and `=` of a URL.
-fn percent_decoded(link: &str) -> Cow<'_, str> {
+pub(super) fn percent_decoded(link: &str) -> Cow<'_, str> {
     let fragment = link.rsplit('#').next().unwrap_or_default();
     match fragment.contains('/') {
         true => Cow::Borrowed(link),

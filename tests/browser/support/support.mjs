@@ -63,7 +63,7 @@ const isTest = process.argv[1].endsWith(".test.mjs");
 if (isTest) after(stop);
 
 /** Removes the marks that the address bar and Share put at both ends of a link. */
-export const unsealed = (link) => link.replace(/([?/])begin&/, "$1").replace("&.end", "");
+export const unsealed = (link) => link.replace("?begin#", "#").replace(/([?/])begin&/g, "$1").replace("&.end", "");
 
 /** Asks `condition` again and again until it gives something true, and gives that back. */
 export async function until(condition, what = "the condition") {

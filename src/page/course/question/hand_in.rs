@@ -8,7 +8,7 @@ use crate::platform::location;
 use crate::state::OpenQuestion;
 use crate::state::progress;
 use crate::state::worksheet::OpenWorksheet;
-use bivalent_wire::link::fragment::seal;
+use bivalent_wire::link::fragment::{seal, seal_address};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use yew::prelude::*;
@@ -74,7 +74,7 @@ pub fn HandIn(props: &HandInProps) -> Html {
             <div class="hand-in-version" role="status">{ earlier }</div>
             { line_field(label.as_deref().unwrap_or(NAME.say(language)), &by, Some("100"), None, onname) }
             if !needs_name {
-                <CopyField label={LINK.say(language)} text={location::page_url() + &seal(&link)} copy={COPY} />
+                <CopyField label={LINK.say(language)} text={seal_address(&(location::page_url() + &link))} copy={COPY} />
             }
             if let Some(note) = note { { quiet_line(note.say(language)) } }
         </div>

@@ -58,6 +58,13 @@ pub fn without_question(link: &str) -> &str {
     split_question(link).map_or(link, |(link, _)| link)
 }
 
+/// True if a URL has a question, up to and including its terminator.
+pub(crate) fn has_whole_question(link: &str) -> bool {
+    let Some((_, text)) = split_question(link) else { return false };
+    let bytes = Base64UrlUnpadded::decode_vec(without_following_words(text));
+    bytes.is_ok_and(|bytes| bytes.ends_with(END.as_bytes()))
+}
+
 /// Splits a URL into its scenario and its encoded question. In a hand-written URL the question may
 /// be the first field.
 fn split_question(link: &str) -> Option<(&str, &str)> {

@@ -6,6 +6,7 @@ mod marking;
 mod tests;
 mod worlds;
 
+pub(crate) use encoding::has_whole_question;
 pub use encoding::without_question;
 pub use worlds::{TaskWorlds, World, WorldKind};
 

@@ -106,7 +106,7 @@ impl Block {
     pub fn of_link(link: &str, language: Language) -> Result<Self, String> {
         let fragment = LinkFragment::read(link).map_err(|error| error.explain(language))?;
         let mut block = Self {
-            address: link.split_once('#').unwrap_or_default().0.to_owned(),
+            address: fragment::unseal(link).split_once('#').unwrap_or_default().0.to_owned(),
             protocol: fragment.name().to_owned(),
             is_packed: fragment.form == LinkEncoding::Packed,
             question: link[without_question(link).len()..].replacen('?', "&", 1),
