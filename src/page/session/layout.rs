@@ -14,12 +14,12 @@ pub fn show_menu(session: &SessionHandle, menu: Menu, is_open: bool) {
     }
 }
 
-/// Closes the dialog. After *Share*, the run returns to the step that was on the screen.
+/// Closes the dialog. After *Share*, the run goes on from the step that was on the screen.
 pub fn close_dialog(session: &SessionHandle) {
-    let step = session.state().layout.step_before_share;
+    let before_share = session.state().layout.before_share;
     session.dispatch(LayoutAction::Close);
-    if let Some(step) = step {
-        session.seek(step);
+    if let Some(before) = before_share {
+        session.return_from_share(before);
     }
 }
 

@@ -2,7 +2,8 @@
 
 use super::SessionHandle;
 use crate::state::outcome::halting_step;
-use crate::state::{LayoutAction, PageState};
+use crate::state::playback::AfterAnswer;
+use crate::state::{BeforeShare, LayoutAction, PageState, PlaybackAction};
 use bivalent_wire::Command;
 
 /// Returns the end of a story, or the step for which the run is playing: the end of a prepared run,
@@ -48,12 +49,23 @@ impl SessionHandle {
             let end = destination(&state);
             let shown = state.run_view().map(|view| view.step);
             let left = shown.filter(|shown| end.is_some_and(|end| end != *shown));
+            let was_playing = !state.playback.is_paused();
+            let before = left.map(|step| BeforeShare { step, was_playing });
             session.pause();
 
             let command = end.map_or(Command::View, |step| Command::Seek { step });
             session.send_request_then(command, move |session, _| {
-                session.dispatch(LayoutAction::OpenShare(left));
+                session.dispatch(LayoutAction::OpenShare(before));
             });
         });
+    }
+
+    /// Restores playback. Only the user pauses a run, because a paused run is shared at its step.
+    pub(super) fn return_from_share(&self, BeforeShare { step, was_playing }: BeforeShare) {
+        if !was_playing {
+            return self.seek(step);
+        }
+        self.send_and_wait(Command::Seek { step }, AfterAnswer::Resume, |_, _| {});
+        self.dispatch(PlaybackAction::Play);
     }
 }

@@ -242,7 +242,7 @@ fn run_link(state: &PageState, title: AttrValue, fragment: &str, is_story: bool)
         return OfferedLink { title, address: address.into(), about: ABOUT_WIN };
     }
 
-    let of_step = if state.layout.step_before_share.is_some() { ABOUT_END } else { ABOUT_VIEW };
+    let of_step = if state.layout.before_share.is_some() { ABOUT_END } else { ABOUT_VIEW };
     let about = if is_story { ABOUT_STORY } else { of_step };
     OfferedLink { title, address: (location::page_url() + fragment).into(), about }
 }

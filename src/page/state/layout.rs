@@ -73,12 +73,20 @@ const SIDE_BY_SIDE: &str = "diagram";
 /// The storage key of the visitor's choice to show the rules beside the picture.
 const RULES_KEY: &str = "bivalent.rules";
 
+/// The playback that *Share* has interrupted, to go to the end of the run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct BeforeShare {
+    /// The step that was on the screen.
+    pub step: u32,
+    pub was_playing: bool,
+}
+
 /// The visible dialog, tabs and panes.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LayoutState {
     pub dialog: Option<Dialog>,
-    /// The step that was on the screen, if the open *Share* has gone to the end of the run.
-    pub step_before_share: Option<u32>,
+    /// Where the run returns to, if the open *Share* has gone to its end.
+    pub before_share: Option<BeforeShare>,
     /// True if the side panel covers the panes as a bottom sheet. Only the narrow layout uses it.
     pub is_side_expanded: bool,
     /// The panels that the user has opened, the latest last.
@@ -103,8 +111,8 @@ pub struct LayoutState {
 #[derive(Clone)]
 pub enum LayoutAction {
     OpenDialog(Dialog),
-    /// Opens *Share*, for which the run may have left this step.
-    OpenShare(Option<u32>),
+    /// Opens *Share*, for which the run may have left its step.
+    OpenShare(Option<BeforeShare>),
     /// Closes the dialog and the bottom sheet.
     Close,
     /// Closes them too, and restores both panes.
@@ -184,13 +192,13 @@ impl LayoutState {
     pub(super) fn apply(&mut self, action: LayoutAction) {
         match action {
             LayoutAction::OpenDialog(dialog) => {
-                (self.dialog, self.step_before_share) = (Some(dialog), None);
+                (self.dialog, self.before_share) = (Some(dialog), None);
             }
-            LayoutAction::OpenShare(step) => {
-                (self.dialog, self.step_before_share) = (Some(Dialog::Share), step);
+            LayoutAction::OpenShare(before) => {
+                (self.dialog, self.before_share) = (Some(Dialog::Share), before);
             }
             LayoutAction::Close => {
-                (self.dialog, self.step_before_share, self.is_side_expanded) = (None, None, false);
+                (self.dialog, self.before_share, self.is_side_expanded) = (None, None, false);
             }
             LayoutAction::Uncover => {
                 self.apply(LayoutAction::Close);

@@ -43,7 +43,7 @@ pub use self::figure::{FigureAction, FigureState, Recording, Version};
 pub use self::game::{GameAction, GameState};
 pub use self::handed_in::{HandedInWork, ReplacedWork};
 pub use self::import::ImportError;
-pub use self::layout::{Dialog, LayoutAction, LayoutState, Menu, Pane};
+pub use self::layout::{BeforeShare, Dialog, LayoutAction, LayoutState, Menu, Pane};
 pub use self::lies::other_claim;
 pub use self::moves::is_single_step;
 use self::overlay::OverlayState;
