@@ -130,7 +130,7 @@ pub fn App() -> Html {
             }
             if state.layout.dialog.is_none() { { render_error_toast(&state) } }
             if let Some(failure) = state.failure.clone() {
-                <EngineFailureAlert {failure} link={session.current_scenario_url()} />
+                <EngineFailureAlert {failure} link={session.sealed_link()} />
             }
             if state.layout.is_blacked_out { <div class="black" onclick={light} /> }
             // This comes last because it may be empty. Yew panics if a node is inserted before an

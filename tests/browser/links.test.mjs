@@ -121,6 +121,26 @@ test("a link from Share or the address bar says that it is incomplete if it is c
   await history.locator(".toast", { hasText: "link is incomplete" }).waitFor();
 });
 
+test("a link that is cut before its fields or in its task keeps its warning, and is never sealed again", async (t) => {
+  const { open, url } = await chromium(t);
+  const options = { simple: true, reducedMotion: "reduce" };
+  for (const cut of ["?begin#v1/paxos", "?begin#v1/paxos?begin&n=3&ask=IVN0b3AgaXQ"]) {
+    const page = await open(cut, options);
+    await page.locator(".card .warning", { hasText: "truncated it" }).waitFor();
+    await page.locator("#app .top-share").click();
+    assert.doesNotMatch(await page.locator("dialog .link-field").inputValue(), /\.end/);
+    await page.reload();
+    await page.locator(".card .warning", { hasText: "truncated it" }).waitFor();
+    await page.release();
+  }
+
+  const cut = "#v1/paxos?begin&name=opening&do=3:crash.0;crash.2;";
+  const frame = await open(`embed.html?begin${cut}`, options);
+  assert.equal(await frame.locator(".in-full").getAttribute("href"), url + cut);
+  const empty = await open("embed.html?begin&lang=en", options);
+  await empty.locator(".embed-error", { hasText: "link is incomplete" }).waitFor();
+});
+
 test("Firefox opens a link where it was shared, and says what is wrong with a damaged one", NOT_IN_DRAFT, async (t) => {
   const { open } = await firefox(t);
   for (const [hash, step, words] of [

@@ -35,7 +35,6 @@ use crate::state::{Document, PageAction, PageState, Version};
 use crate::{script, texts};
 use bivalent_draw::Size;
 use bivalent_wire::link::figure::{Figure, FigureViews};
-use bivalent_wire::link::fragment::seal;
 use bivalent_wire::link::what_if::FixCheck;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Command, Story, VerdictStatus, phrase};
@@ -217,7 +216,7 @@ pub fn Embed() -> Html {
             Document::Overlay(overlay) => overlay_parts(&embed, overlay),
             Document::History(view) => history::history_parts(&embed, view),
         };
-        parts.render(&embed, document, first_version.borrow().clone())
+        parts.render(&embed, first_version.borrow().clone())
     });
     let title = state.run_view().map(|view| view.title.clone());
     let class = classes!("embed", options.controls.class(), options.readonly.then_some("readonly"));
@@ -234,7 +233,7 @@ pub fn Embed() -> Html {
                     <p class="embed-error" role="alert">{ message }</p>
                 }
                 if let Some(failure) = state.failure.clone() {
-                    <EngineFailureAlert {failure} link={session.current_scenario_url()} />
+                    <EngineFailureAlert {failure} link={session.sealed_link()} />
                 }
             </main>
         </ContextProvider<PageContext>>
@@ -281,7 +280,7 @@ struct EmbedParts {
 
 impl EmbedParts {
     /// Renders the parts in a layout that is the same for every kind of document.
-    fn render(self, embed: &EmbedContext<'_>, document: &Document, first: Option<Version>) -> Html {
+    fn render(self, embed: &EmbedContext<'_>, first: Option<Version>) -> Html {
         let EmbedContext { state, options, .. } = *embed;
         let language = state.language;
         // A question or task has its own way to start again.
@@ -332,7 +331,7 @@ impl EmbedParts {
                     { title(embed) }
                     { to_fixes.or(back) }
                     { head_tabs }
-                    <a class="tool in-full" href={location::page_url() + query + &seal(document.scenario_url())} target="_blank"
+                    <a class="tool in-full" href={location::page_url() + query + &embed.page.session.sealed_link()} target="_blank"
                         rel="noopener" title={full} aria-label={full}>{ icons::maximize() }</a>
                 </div>
                 // The injected bugs may give away the answer.

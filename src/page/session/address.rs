@@ -5,7 +5,7 @@ use super::{SessionHandle, layout};
 use crate::platform::location::HistoryEntry;
 use crate::platform::{location, storage, timers};
 use crate::state::address::{self, Address, CutLink, EXERCISE, LessonAddress, STORY, TAB};
-use crate::state::{Screen, Storage, TabAction};
+use crate::state::{PageAction, Screen, Storage, TabAction};
 use bivalent_wire::link::fragment::{is_cut, seal};
 use bivalent_wire::overlays::overlay::OverlayAnswer;
 use bivalent_wire::{Answer, Command};
@@ -34,6 +34,8 @@ pub(super) struct UrlState {
     scheduled_write: Cell<Option<Rc<()>>>,
     entry: Cell<HistoryEntry>,
     pub(super) cut: RefCell<Option<CutLink>>,
+    /// True if the user has returned to an address that the page has written, as by a reload.
+    pub(super) is_revisited: Cell<bool>,
 }
 
 /// Returns the path, query and fragment of an address. Other parameters, such as `lang`, stay.
@@ -119,11 +121,21 @@ impl SessionHandle {
         self.address.cut.replace(is_cut(link).then(|| CutLink { received: link.into(), opened }));
     }
 
+    /// Returns the truncated link from which the run of `link` was opened, unless it has changed since.
+    pub fn cut_link(&self, link: &str) -> Option<String> {
+        let cut = self.address.cut.borrow();
+        cut.as_ref().filter(|cut| cut.stands_for(link)).map(|cut| cut.received.clone())
+    }
+
+    /// Returns the link of the open document for another page. A truncated link stays truncated.
+    pub fn sealed_link(&self) -> String {
+        let link = self.current_scenario_url();
+        seal(&self.cut_link(&link).unwrap_or(link))
+    }
+
     /// Returns the address of the open run, whose link is `link`.
     fn address_of_run(&self, link: &str) -> Address {
-        let cut = self.address.cut.borrow();
-        let cut = cut.as_ref().filter(|cut| cut.stands_for(link));
-        self.state().address_of_run(cut.map_or(link, |cut| &cut.received))
+        self.state().address_of_run(self.cut_link(link).as_deref().unwrap_or(link))
     }
 
     fn write_url(&self, link: &str) {
@@ -196,6 +208,8 @@ impl SessionHandle {
 
     fn push_entry(&self, url: &str, is_arrival: bool) {
         self.address.scheduled_write.take();
+        self.address.is_revisited.set(false);
+        self.dispatch(PageAction::LeaveAddress);
         let entry = HistoryEntry { number: self.screen_entry() + 2, is_arrival };
         self.address.entry.set(entry);
         location::push_url(url, entry);
@@ -340,6 +354,8 @@ impl SessionHandle {
     /// Shows what the address bar names.
     fn follow_address(&self) {
         self.address.scheduled_write.take();
+        self.address.is_revisited.set(!self.is_arrival());
+        self.dispatch(PageAction::LeaveAddress);
         let address = self.read_address();
         let before = self.address.shown.replace(address.clone());
 

@@ -3,7 +3,6 @@
 use super::SessionHandle;
 use crate::platform::{boot, listeners, location};
 use crate::script::{RELOAD_SETTINGS_EVENT, RunPosition, to_js};
-use bivalent_wire::link::fragment::seal;
 use bivalent_wire::{Answer, Command, unpack};
 use js_sys::{Function, Uint8Array};
 use wasm_bindgen::{JsValue, closure::Closure};
@@ -87,7 +86,7 @@ fn handle_call(session: &SessionHandle, call: &str, argument: &JsValue, reply: S
         }
         "settings" => listeners::dispatch_window_event(RELOAD_SETTINGS_EVENT),
         "link" => {
-            let address = location::page_url() + &seal(&session.current_scenario_url());
+            let address = location::page_url() + &session.sealed_link();
             return reply.resolve_with(&address.into());
         }
         "step" => return reply.execute(session, Command::Step { steps: number }),

@@ -371,6 +371,9 @@ impl SessionHandle {
             Answer::Error { message } => {
                 self.report_error(message);
                 self.dispatch(PageAction::SetToastHelp(request.help));
+                if request.opens {
+                    self.dispatch(PageAction::KeepToast);
+                }
             }
             // The other answers concern only the request's listener.
             _ => {}
@@ -605,9 +608,13 @@ impl SessionHandle {
         self.report_error(error.say(self.state().language).to_owned());
     }
 
-    /// Dismisses the toast with this id after a delay.
+    /// Dismisses the toast with this id after a delay, unless it stays.
     pub fn dismiss_toast_later(&self, number: u32) {
         let session = self.clone();
-        timers::set_timeout(TOAST_MS, move || session.dispatch(PageAction::DismissToast(number)));
+        timers::set_timeout(TOAST_MS, move || {
+            if !session.state().toast_stays {
+                session.dispatch(PageAction::DismissToast(number));
+            }
+        });
     }
 }

@@ -259,7 +259,7 @@ impl SessionHandle {
         match (working, sheet) {
             (Some(working), _) => self.open_single_on(screen, working.current_task_url(), false),
             (None, Err(error)) => {
-                self.dispatch(PageAction::ShowToast(error.explain(self.state().language)));
+                self.report_damaged_link(&error);
                 self.open_fallback_run();
             }
             _ => self.open_single_on(screen, link, autoplay),
@@ -288,9 +288,9 @@ impl SessionHandle {
                 let asked = question.map(|question| OpenQuestion::new(link, question));
                 self.dispatch(CourseAction::SetQuestion(asked.map(Box::new)));
             }
-            Err(error) => {
-                self.dispatch(PageAction::ShowToast(error.explain(self.state().language)))
-            }
+            // The worker reports a truncated link.
+            Err(_) if fragment::is_cut(link) => {}
+            Err(error) => self.report_damaged_link(&error),
         }
 
         let enter = self.enter_when_opened(screen);
@@ -322,6 +322,11 @@ impl SessionHandle {
                 _ => {}
             }
         });
+    }
+
+    fn report_damaged_link(&self, error: &impl LocalizedError) {
+        self.dispatch(PageAction::ShowToast(error.explain(self.state().language)));
+        self.dispatch(PageAction::KeepToast);
     }
 
     /// Stops playback and clears the state of the current run.

@@ -62,6 +62,8 @@ impl SessionHandle {
             Screen::Story | Screen::Play if has_question || has_challenge => Screen::Play,
             Screen::Story if location::query_parameter(EXERCISE).is_some() => Screen::Story,
             Screen::Story if has_written_story() || view.is_some_and(is_told) => Screen::Story,
+            // The page names the workbench in its own addresses, so this run was on the card.
+            Screen::Play if self.address.is_revisited.get() => Screen::Play,
             Screen::Story | Screen::Play if view.is_some_and(asks_for_workbench) => {
                 Screen::Workbench
             }

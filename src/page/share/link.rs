@@ -1,6 +1,6 @@
 //! The tab *Link*.
 
-use crate::components::{on_set, system_share_button, use_copy_field};
+use crate::components::{LinkField, on_set, system_share_button, use_copy_field};
 use crate::context::use_page_context;
 use crate::platform::location;
 use crate::texts;
@@ -22,6 +22,10 @@ const ON_DISK: Phrase = phrase!(
     "The reader of this link needs this file too. They open the file, and paste the link anywhere on its page.",
     "对方也需要这个文件：先打开文件，再把链接粘贴到页面任意处。"
 );
+const CUT: Phrase = phrase!(
+    "The link that opened this page is incomplete, so this may not be its author's run. Ask for the link again, or change the run to share it as your own.",
+    "打开本页的链接不完整，这可能不是作者的那次运行。请让对方重新发送，或者改变运行后作为你自己的运行分享。"
+);
 /// The length above which some chat programs truncate a URL.
 const LONG_LINK_CHARS: usize = 2000;
 
@@ -42,6 +46,17 @@ pub fn is_app_local() -> bool {
 /// Renders the notice that readers cannot reach this copy of the app, if that is so.
 pub fn local_notice(language: Language) -> Html {
     html! { if is_app_local() { { paragraph("share-local", LOCAL.say(language)) } } }
+}
+
+/// Renders all that *Share* offers for a truncated link. A new link, a picture or a file of its
+/// readable part would pass for the author's run.
+pub fn cut_link_panel(title: AttrValue, received: &str, language: Language) -> Html {
+    html! {
+        <div class="share share-panel">
+            { paragraph("warning", CUT.say(language)) }
+            <LinkField {title} address={location::page_url() + received} />
+        </div>
+    }
 }
 
 /// Renders a paragraph of plain text. Each `html!` element would add to the page's download.

@@ -26,7 +26,7 @@ pub use self::content::ShareTarget;
 pub use self::document::DocumentShare;
 pub use self::download::{chip_group, file_panel};
 pub use self::figure::{Recorded, SharedFigure};
-pub use self::link::{OfferedLink, is_app_local, state_checkbox};
+pub use self::link::{OfferedLink, cut_link_panel, is_app_local, state_checkbox};
 
 use self::embed::{EmbedTab, Task};
 use self::link::{LinkTab, paragraph};

@@ -21,7 +21,7 @@ use crate::run::note::NoteForm;
 use crate::run::side_by_side::{self, ProtocolComparison};
 use crate::run::until::UntilForm;
 use crate::session::layout::close_dialog;
-use crate::share::{DocumentShare, ShareTarget};
+use crate::share::{DocumentShare, ShareTarget, cut_link_panel};
 use crate::state::{Dialog, Document, PageState, Screen};
 use crate::{components, texts};
 use bivalent_wire::navigation::catalog::PAPERS_TITLE;
@@ -98,6 +98,10 @@ fn title_and_content(
         Dialog::ShareCase => return None,
         Dialog::Share => {
             let target = ShareTarget::from_page_state(state)?;
+            if let Some(received) = page.session.cut_link(&target.link) {
+                let panel = cut_link_panel(target.title, &received, state.language);
+                return Some((texts::SHARE_LABEL, panel));
+            }
             let question_form = html! { <QuestionForm given={target.clone()} /> };
             (texts::SHARE_LABEL, html! { <DocumentShare {theme} {target} {question_form} /> })
         }

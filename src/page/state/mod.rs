@@ -128,6 +128,8 @@ pub struct PageState {
     pub toast: Option<(u32, String)>,
     /// The page of the manual to which the toast links.
     pub toast_help: Option<ManualPage>,
+    /// True if the toast says why the address cannot be opened. It then stays as long as that address.
+    pub toast_stays: bool,
     /// The id of the next toast. Ids are not reused, so an old timer cannot dismiss a new toast.
     next_toast: u32,
     /// The current failure of the engine's worker, if any.
@@ -173,6 +175,10 @@ pub enum PageAction {
     ShowToast(String),
     /// Links the current toast to the manual.
     SetToastHelp(Option<ManualPage>),
+    /// Keeps the current toast until the user closes it or leaves the address.
+    KeepToast,
+    /// Dismisses such a toast.
+    LeaveAddress,
     /// Dismisses the toast with this id.
     DismissToast(u32),
     /// Records that the worker terminated or is unresponsive.
@@ -283,7 +289,7 @@ impl PageState {
 
     fn show_toast(&mut self, message: String) {
         self.toast = Some((self.next_toast, message));
-        self.toast_help = None;
+        (self.toast_help, self.toast_stays) = (None, false);
         self.next_toast = self.next_toast.wrapping_add(1);
     }
 
@@ -291,7 +297,7 @@ impl PageState {
     /// is then out of date.
     fn dismiss_stale_toast(&mut self, link: &str) {
         let is_other = self.scenario_url().is_some_and(|before| before != link);
-        if is_other && !self.playback.is_advancing() {
+        if is_other && !self.playback.is_advancing() && !self.toast_stays {
             self.toast = None;
         }
     }
@@ -456,6 +462,8 @@ impl Reducible for PageState {
             PageAction::RefuseImport(error) => state.show_import_error(error),
             PageAction::ShowToast(message) => state.show_toast(message),
             PageAction::SetToastHelp(page) => state.toast_help = page,
+            PageAction::KeepToast => state.toast_stays = true,
+            PageAction::LeaveAddress => state.toast = state.toast.filter(|_| !self.toast_stays),
             PageAction::DismissToast(number) => {
                 state.toast = state.toast.filter(|(shown, _)| *shown != number);
             }
