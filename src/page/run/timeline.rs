@@ -98,7 +98,7 @@ fn dialog_button(
 
 /// The progress of "Run until", with a button that cancels it.
 fn progress(page: &PageContext, props: &TimelineProps, from: u32) -> Html {
-    let onclick = page.session.callback(|session| session.cancel_run_until());
+    let onclick = page.session.callback(|session| session.pause());
     let taken = props.view.step.saturating_sub(from);
     let label = say!(page.language, "{taken} steps taken", "已走 {taken} 步");
     html! {

@@ -216,9 +216,10 @@ impl PlaybackState {
         }
     }
 
-    /// Leaves the sentence to the current step. Only a step remains a destination for *Play*.
+    /// Ends "Run until", and leaves the sentence to the current step. Only a step remains a
+    /// destination for *Play*.
     fn pause(&mut self, mode: Mode) {
-        (self.mode, self.remark) = (mode, None);
+        (self.mode, self.remark, self.running_until) = (mode, None, None);
         self.destination.take_if(|(_, it)| matches!(it, Destination::Lookup { .. }));
     }
 
@@ -235,6 +236,22 @@ impl PlaybackState {
         }
         if position.is_over || (is_reached && pauses) {
             self.apply(PlaybackAction::Halt, position.step);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_pause_ends_run_until() {
+        use PlaybackAction::*;
+        for pause in [Pause, Choose(Chooser::Menu), Choose(Chooser::Gesture), Leave] {
+            let mut playback = PlaybackState::default();
+            playback.apply(RunUntil(Some(StopCondition::Violation)), 3);
+            playback.apply(pause.clone(), 503);
+            assert_eq!(playback.running_until, None, "{pause:?}");
         }
     }
 }

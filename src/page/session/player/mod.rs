@@ -127,9 +127,11 @@ impl SessionHandle {
         self.execute_command(Command::Step { steps: left.map_or(steps, |left| left.min(steps)) });
     }
 
-    /// Plays or pauses. A run that waits at a caption counts as playing.
+    /// Plays or pauses. "Run until", and a run that waits at a caption, count as playing.
     pub fn toggle_playback(&self) {
-        if self.state().playback.is_paused() { self.play() } else { self.pause() }
+        let playback = &self.state().playback;
+        let is_at_rest = playback.is_paused() && playback.running_until.is_none();
+        if is_at_rest { self.play() } else { self.pause() }
     }
 
     /// Starts playback. A finished run restarts from step 0.
@@ -449,11 +451,6 @@ impl SessionHandle {
         self.send_request(Command::Until { until, steps: RUN_UNTIL_BATCH_STEPS });
     }
 
-    /// Cancels "Run until" at the current step.
-    pub fn cancel_run_until(&self) {
-        self.dispatch(PlaybackAction::RunUntil(None));
-    }
-
     pub(super) fn continue_run_until(
         &self,
         view: Box<RunView>,
@@ -468,7 +465,7 @@ impl SessionHandle {
             self.send_request(Command::Until { until, steps: RUN_UNTIL_BATCH_STEPS });
             return;
         }
-        self.cancel_run_until();
+        self.dispatch(PlaybackAction::RunUntil(None));
         if !met {
             let told = texts::CONDITION_NEVER_MET_NOTICE.say(state.language);
             self.dispatch(PageAction::ShowToast(told.to_owned()));
