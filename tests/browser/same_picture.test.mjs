@@ -59,7 +59,7 @@ function readWords() {
     clause: all(".struck-clause .clause, .off-rule del").slice(0, 1),
     properties: all(".card .lane-head, .verdicts > .shown > .chip"),
     caption: all(".sentence > p, .captions > .shown"),
-    stops: all(".track-stop, .timeline > .stop").sort(),
+    stops: all(".track-stop, .timeline > .stop:not(.dot)").sort(),
     discs: [...document.querySelectorAll(".process")].map(disc).sort(),
   };
 }

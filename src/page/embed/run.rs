@@ -148,6 +148,8 @@ pub fn run_parts(
 
 fn sentence(embed: &EmbedContext<'_>, view: &RunView, captions: &[StepNote]) -> Option<Html> {
     let EmbedContext { page, state, options, .. } = *embed;
+    let told = embed.story.and_then(|story| story.with_own_outcome(view));
+    let view = told.as_ref().unwrap_or(view);
     let is_at_offers = state.figure.invitation.as_ref().is_some_and(|it| it.step == view.step);
     let place = Place {
         captions,

@@ -1,7 +1,7 @@
 //! The remarks that tell a run while it plays, and their marks on the track: captions, the user's
 //! actions and chapters.
 
-use bivalent_wire::{ActionKind, Chapter, RunView, StepNote, Stop};
+use bivalent_wire::{ActionKind, Chapter, RunView, StepNote, Stop, Story};
 
 /// A sentence, and the step from which it applies.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -83,26 +83,27 @@ pub fn stop_captions(view: &RunView) -> Vec<StepNote> {
     view.script.lettered_stops().map(Stop::note).collect()
 }
 
-/// True if the chapters of the latest move take the letters from `captions`. The captions of a story
-/// keep theirs, because they include its chapters.
+/// True if the chapters have letters. Those of an untouched run yield to any caption.
 fn letters_chapters(view: &RunView, captions: &[StepNote]) -> bool {
-    view.script.letters_chapters() && (view.script.is_changed || captions.is_empty())
+    Story::letters_chapters(view) || view.script.letters_chapters() && captions.is_empty()
 }
 
 /// Returns the marks of the captions and of the chapters that have letters or precede those.
 pub fn marks(view: &RunView, captions: &[StepNote]) -> Vec<Mark> {
-    let steps = captions.iter().map(|caption| caption.step);
-    if !letters_chapters(view, captions) {
-        return Mark::lettered(steps);
-    }
-
-    let dots = steps.map(|step| Mark { step, letter: None, is_chapter: false });
-    let chapters = view.script.chapters().map(|(&Stop { step, .. }, _)| Mark {
+    let script = &view.script;
+    let of_caption = |(index, &StepNote { step, .. }): (usize, &StepNote)| Mark {
         step,
-        letter: view.script.letter_at(step),
-        is_chapter: true,
-    });
-    dots.chain(chapters).collect()
+        letter: Story::letter(view, index, step),
+        is_chapter: false,
+    };
+    let mut marks: Vec<Mark> = captions.iter().enumerate().map(of_caption).collect();
+
+    for (&Stop { step, .. }, _) in script.chapters().filter(|_| letters_chapters(view, captions)) {
+        // The captions of a story include its chapters.
+        marks.retain(|mark| mark.step != step);
+        marks.push(Mark { step, letter: script.letter_at(step), is_chapter: true });
+    }
+    marks
 }
 
 /// Returns the latest caption so far or, if `is_free`, a later action or the title of a later chapter.
@@ -138,7 +139,7 @@ pub fn latest_move(view: &RunView) -> Option<Remark> {
 fn latest_caption(view: &RunView, captions: &[StepNote]) -> Option<Remark> {
     let index = captions.iter().rposition(|caption| caption.step <= view.step)?;
     let StepNote { step, text } = captions[index].clone();
-    let letter = (!letters_chapters(view, captions)).then(|| Stop::letter(index));
+    let letter = Story::letter(view, index, step);
 
     // A story joins a chapter to an action at its step, and that caption has no single title.
     let kind = match view.script.chapter_at(step) {

@@ -13,6 +13,7 @@ mod moves;
 mod narration;
 mod outcomes;
 mod playback;
+mod shared_chapters;
 mod shared_runs;
 mod shared_stops;
 mod tabs;

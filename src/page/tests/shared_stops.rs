@@ -163,7 +163,9 @@ impl Chain<'_> {
 
         // A violation that no result has told still gets a stop, since the title names it.
         let violation = self.visit.view().script.violation.as_ref().map(|it| it.step);
-        let steps = BTreeSet::from_iter(steps.chain(violation));
+        let view = self.visit.view();
+        let key_steps = view.script.lettered_stops().filter(|_| Story::letters_key_steps(&view));
+        let steps = BTreeSet::from_iter(steps.chain(violation).chain(key_steps.map(|it| it.step)));
         let extra = own.filter(|stop| !steps.contains(&stop.step));
         missing.chain(extra.map(|stop| format!("adds {}: {}", stop.step, stop.caption))).collect()
     }

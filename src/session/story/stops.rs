@@ -8,7 +8,7 @@ use crate::chapters::{Aftermath, MAX_MOVES};
 use crate::outcome::{Scope, Sentence, Wording};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Clause, join_chinese, join_sentences};
-use bivalent_wire::{Outcome, Stop, StopKind};
+use bivalent_wire::{Outcome, Stop, StopKind, Story};
 
 /// The maximum number of stops at moves.
 const MAX_ACTION_STOPS: usize = 6;
@@ -64,7 +64,23 @@ impl Narrator<'_> {
         // A result includes the cause of its violation.
         results.append(&mut last);
         stops.retain(|it| it.kind != StopKind::Cause || results.iter().all(|r| r.step != it.step));
-        self.merged([stops, chapters, results].concat())
+        let mut stops = [stops, chapters, results].concat();
+        stops.extend(self.missing_key_steps(&stops));
+        self.merged(stops)
+    }
+
+    /// Returns the steps that free play has lettered for the sender, and that `stops` lack.
+    fn missing_key_steps(&self, stops: &[Stop]) -> Vec<Stop> {
+        if !Story::letters_key_steps(self.view) {
+            return Vec::new();
+        }
+
+        // The story's own script has no notes, which would replace stops.
+        let is_missing =
+            |key: &&Stop| key.step <= self.view.step && stops.iter().all(|it| it.step != key.step);
+        let mut missing: Vec<Stop> = self.script.stops.iter().filter(is_missing).cloned().collect();
+        self.run.names().apply(&mut missing);
+        missing
     }
 
     /// Returns the step that tells the violation, if later moves follow the one that has caused it.

@@ -87,11 +87,11 @@ impl ScriptView {
 
     /// True if the letters belong to the chapters of the latest move, and not to the other stops.
     pub fn letters_chapters(&self) -> bool {
-        let has_other_stops = self.lettered_stops().next().is_some();
+        let has_notes = self.stops.iter().any(|stop| stop.kind == StopKind::Note);
 
         // The causes of a violation keep their letters until a later move has chapters.
         let has_chapters = self.chapters().any(|(_, it)| it.is_latest || self.violation.is_none());
-        has_chapters && (self.is_changed || !has_other_stops)
+        has_chapters && (self.is_changed || !has_notes)
     }
 
     /// Returns the letter of the stop at a step. `None` if that stop is only a dot.

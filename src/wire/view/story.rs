@@ -84,6 +84,33 @@ impl Story {
         }
     }
 
+    /// Returns the letter of the caption with this index, which is at `step`; `None` for a dot. A
+    /// move's chapters and a violation's key steps have the letters that its author saw in free play.
+    pub fn letter(run: &RunView, index: usize, step: u32) -> Option<char> {
+        match Self::letters_chapters(run) || Self::letters_key_steps(run) && run.notes.is_empty() {
+            true => run.script.letter_at(step),
+            false => Some(Stop::letter(index)),
+        }
+    }
+
+    /// True if the chapters of a move have the letters, and the other captions are dots.
+    pub fn letters_chapters(run: &RunView) -> bool {
+        run.script.letters_chapters() && (run.script.is_changed || Self::has_actions(run))
+    }
+
+    /// True if the key steps of a violation have the letters, as they do after a move in free play.
+    pub fn letters_key_steps(run: &RunView) -> bool {
+        let is_free_play = run.screen.is_opening && Self::has_actions(run);
+        is_free_play && run.script.violation.is_some() && !run.script.letters_chapters()
+    }
+
+    /// Returns the view with the story's outcome, if its own assumes a request or comes later.
+    pub fn with_own_outcome(&self, run: &RunView) -> Option<RunView> {
+        let is_told = self.outcome.is_some() || self.forecast.is_some();
+        let differs = is_told && self.outcome != run.outcome;
+        differs.then(|| RunView { outcome: self.outcome.clone(), ..run.clone() })
+    }
+
     /// Returns the pictures of the run's screen, if its link means those without naming any. No
     /// other picture shows a flipped bit.
     pub fn screen_views(run: &RunView) -> Option<FigureViews> {

@@ -7,7 +7,7 @@ use crate::scene::geometry::{Point, Rect, turned_area};
 use crate::scene::shape::{Primitive, Shape, TextAnchor, rounded_box};
 use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
 use bivalent_wire::link::figure::TimeDirection;
-use bivalent_wire::{StepNote, Stop};
+use bivalent_wire::{RunView, StepNote, Stop, Story};
 
 const FONT_SIZE: f64 = 13.0;
 
@@ -27,6 +27,8 @@ pub struct Bands<'a> {
     pub side: f64,
     /// The last step and the least length of each band.
     pub lengths: Vec<(u32, f64)>,
+    /// The letter of each band; `None` for a dot.
+    letters: Vec<Option<char>>,
 }
 
 /// Wraps a caption that shares `width` with its letter.
@@ -50,7 +52,15 @@ impl<'a> Bands<'a> {
             TimeDirection::Down => LETTER,
         };
         let lengths = notes.iter().map(|note| (note.step, length(note))).collect();
-        Self { options: *options, side, lengths }
+        let letters = (0..notes.len()).map(|index| Some(Stop::letter(index))).collect();
+        Self { options: *options, side, lengths, letters }
+    }
+
+    /// Gives the bands the letters that their captions have on the track of a run.
+    pub fn lettered_as_in(self, run: &RunView) -> Self {
+        let notes = self.options.bands.iter().enumerate();
+        let letters = notes.map(|(index, note)| Story::letter(run, index, note.step)).collect();
+        Self { letters, ..self }
     }
 
     /// Adds the bands that end at the positions `ends`, and their captions.
@@ -87,10 +97,14 @@ impl<'a> Bands<'a> {
         let first = nth.checked_sub(1).map_or(0, |before| self.options.bands[before].step + 1);
         let shape = |role, form| Shape { role, tone: ShapeTone::OfStep(first), form };
         let centre = Point::new(x + LETTER / 2.0, y + 8.0);
-        let letter = Words::line(&Stop::letter(nth).to_string(), SMALL_FONT_SIZE, true);
-        picture.shapes.push(shape(ShapeRole::Cursor, Primitive::Circle(centre, 8.5)));
-        let letter = letter.centred(centre).map(|form| shape(ShapeRole::CursorLabel, form));
-        picture.shapes.extend(letter);
+        let radius = if self.letters[nth].is_some() { 8.5 } else { 4.0 };
+        picture.shapes.push(shape(ShapeRole::Cursor, Primitive::Circle(centre, radius)));
+        if let Some(letter) = self.letters[nth] {
+            let letter = Words::line(&letter.to_string(), SMALL_FONT_SIZE, true);
+            let letter = letter.centred(centre).map(|form| shape(ShapeRole::CursorLabel, form));
+            picture.shapes.extend(letter);
+        }
+
         let half = words.as_ref().map_or(8.0, |words| words.half.height);
         let start = Point::new(x + LETTER, y + half);
         let lines = words.iter().flat_map(|it| it.anchored(start, TextAnchor::Start));

@@ -236,7 +236,7 @@ pub fn draw_run(
     narrated.extend(Story::scripted_stops(view).iter().map(|stop| stop.step));
     narrated.extend(figure.stops.iter().copied().chain(figure.poster).chain([view.step]));
     let arrange = |time: TimeDirection| {
-        let bands = Bands::new(options, time, rows);
+        let bands = Bands::new(options, time, rows).lettered_as_in(view);
         let lines = PictureOptions { width: width - bands.side, ..*options };
         let mut camera = lines.camera(time, rows, row_height, &view.processes);
         if view.trace.is_some() {

@@ -37,7 +37,7 @@ use bivalent_wire::link::figure::{Figure, FigureViews};
 use bivalent_wire::link::what_if::Ending;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::capitalize;
-use bivalent_wire::{RunView, StepNote, Stop, StopKind, Story, VerdictStatus};
+use bivalent_wire::{StepNote, Stop, StopKind, Story, VerdictStatus};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -127,7 +127,7 @@ pub fn StoryPage(StateProps { state }: &StateProps) -> Html {
     if let Some(view) = state.run_view() {
         let steps = figure.from.unwrap_or(0).min(view.step)..=end.min(view.steps).max(view.step);
         card.properties = card::properties(state, view, &figure);
-        let told = story.as_ref().and_then(|story| with_outcome_of(story, view));
+        let told = story.as_ref().and_then(|story| story.with_own_outcome(view));
         let told = told.as_ref().unwrap_or(view);
         // The button of a challenge takes the place of the outcome's.
         let has_button = (can_act && challenge.is_none()) || state.fails_without_rule();
@@ -197,13 +197,6 @@ fn bands(story: &Story) -> Vec<StepNote> {
         StepNote { step: caption.step, text: title.unwrap_or(&caption.text).clone() }
     };
     story.captions.iter().map(shorten).collect()
-}
-
-/// Returns the view with the story's outcome, if its own assumes a request or comes later.
-fn with_outcome_of(story: &Story, view: &RunView) -> Option<RunView> {
-    let is_told = story.outcome.is_some() || story.forecast.is_some();
-    let differs = is_told && story.outcome != view.outcome;
-    differs.then(|| RunView { outcome: story.outcome.clone(), ..view.clone() })
 }
 
 /// Renders the caption of a frame of a history or a large overlay; `None` is the last frame.

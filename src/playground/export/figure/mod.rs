@@ -95,6 +95,8 @@ pub struct Film {
     pause: CaptionPause,
     /// The captions, each with the index of its first frame.
     pub(crate) captions: Vec<(usize, String)>,
+    /// The letter of each caption of a run in the player; `None` for a dot.
+    letters: Vec<Option<char>>,
     moments: Vec<Moment>,
     /// The picture at each width, the widest first.
     layouts: Vec<Layout>,

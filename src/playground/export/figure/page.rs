@@ -95,6 +95,8 @@ struct Track<'a> {
     loop_pause: Option<u32>,
     /// Each caption's frame, text and pause in milliseconds. No pause means waiting for the reader.
     captions: Vec<(usize, &'a str, Option<u32>)>,
+    /// Each caption's letter; `None` for a dot. Without this list, the captions have a, b, c.
+    letters: &'a [Option<char>],
     moments: &'a [Moment],
     layouts: &'a [Layout],
 }
@@ -222,6 +224,7 @@ fn track<'a>(film: &'a Film, alternative: Option<&'a Alternative>) -> Track<'a> 
         code: &film.code,
         loop_pause: film.looping.then_some(LOOP_PAUSE_MS),
         captions: film.captions.iter().map(|(at, text)| (*at, &**text, pause(&**text))).collect(),
+        letters: &film.letters,
         moments: &film.moments,
         layouts: &film.layouts,
     }

@@ -10,7 +10,7 @@
  *   first: number, poster: number, fork: number | null,
  *   endings: { text: string, verdict: Verdict | null }[], fix: Fix | null, attack: [string, string] | null, link: string | null,
  *   address: string | null, code: CodeLine[], loopPause: number | null,
- *   captions: [number, string, number | null][], moments: Moment[], layouts: Layout[],
+ *   captions: [number, string, number | null][], letters: (string | null)[], moments: Moment[], layouts: Layout[],
  * }} Track
  * @typedef {{ labels: string[], verdicts: [string, string, string][], isRun: boolean, isComparison: boolean, tracks: Track[] }} RecordedFigure
  */
@@ -44,7 +44,10 @@ function createPlayer(main, figure, tell) {
   const icon = (data, attributes = { "aria-hidden": "true" }) =>
     svgElement("svg", { width: "16", height: "16", ...attributes }, [svgElement("path", { d: data })]);
   /** @param {number} number */
-  const stop = (number) => html("span", { class: "stop", "aria-hidden": "true" }, [String.fromCharCode(97 + (number % 26))]);
+  const stop = (number) => {
+    const letter = track.letters.length > 0 ? track.letters[number] : String.fromCharCode(97 + (number % 26));
+    return html("span", { class: letter ? "stop" : "stop dot", "aria-hidden": "true" }, [letter ?? ""]);
+  };
   /** @type {(element: HTMLElement, frame: number) => void} */
   const place = (element, frame) => element.style.setProperty("--at", `${(100 * frame) / Math.max(last, 1)}%`);
   /** @type {(number: number) => number} The frame of a stop. The fork's mark follows those of the captions. */

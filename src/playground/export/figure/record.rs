@@ -375,7 +375,10 @@ impl RecordingPlan<'_> {
         if figure.comparison.is_none() {
             key.append_to(&mut layouts);
         }
+        let shown = captions.iter().filter(|caption| (first..=whole.step).contains(&caption.step));
+        let letters = shown.enumerate().map(|(index, it)| Story::letter(&whole, index, it.step));
         Film {
+            letters: letters.collect(),
             bugs: titles(&whole.other_bugs()),
             messages,
             arrows,
