@@ -379,6 +379,29 @@ test("Share says that it has gone to the end, and closing it returns to the step
   }
 });
 
+test("opening Share is no pause, so a second Share gives the same link", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/paxos?proposers=1&backoff=on&name=opening&at=16", { simple: true });
+  await page.getByRole("button", { name: "Crash the proposer" }).click();
+  const first = await sharedText(page);
+  await closeShare(page);
+  assert.equal(await sharedText(page), first);
+});
+
+test("on a phone, a tall diagram keeps its names and verdicts in view, and its reader's own run reloads on the card", async (t) => {
+  const { open } = await chromium(t);
+  const link = "#v1/paxos?proposers=1&backoff=on&name=opening&do=3:crash.0;crash.2;crash.3&at=19&fig-view=diagram";
+  const page = await open(link, { simple: true, reducedMotion: "reduce", viewport: { width: 390, height: 560 } });
+  await until(() => page.evaluate(() => document.querySelector(".story")?.scrollTop > 100), "the last step");
+  const [story, head, names] = await Promise.all([".story", ".card-head", ".pinned-names"].map((part) => page.locator(part).boundingBox()));
+  assert.ok(Math.abs(head.y - story.y) < 2 && Math.abs(names.y - head.y - head.height) < 2, JSON.stringify({ story, head, names }));
+
+  await page.getByRole("button", { name: "Restart p0" }).click();
+  await until(() => page.url().includes("recover.0"), "the address of the reader's run");
+  await page.reload();
+  await page.locator(".screen:not(.story) .card").waitFor();
+});
+
 test("the sentence of a story with two pictures covers no part of the network", async (t) => {
   const { open } = await chromium(t);
   const link = "#v1/pbft?n=6&clients=2&name=opening&do=turn.0.equivocate;turn.0-1.collude";

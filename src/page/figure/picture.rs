@@ -125,7 +125,7 @@ fn RoutePicture(ViewProps { view }: &ViewProps) -> Html {
 }
 
 /// Renders a whole diagram as it is at `step`, and its messages for screen readers. If time runs
-/// down, the invisible `.current-step` tells where to scroll.
+/// down, the invisible `.current-step` tells where to scroll, and a copy of the names stays in view.
 pub fn render_diagram(diagram: &DiagramPicture, step: u32) -> Html {
     let (width, height) = (diagram.size.width as u32, diagram.size.height.ceil() as u32);
     let shapes = render_svg_element(&shapes_element(&diagram.at_step(step)));
@@ -135,9 +135,16 @@ pub fn render_diagram(diagram: &DiagramPicture, step: u32) -> Html {
         html! { <rect class="current-step" y={y.to_string()} width="1" height={height.to_string()} fill="none" /> }
     });
 
+    let names = diagram.time.is_down().then(|| {
+        let names = render_svg_element(&shapes_element(&diagram.without_events()));
+        let area = format!("0 0 {width} {}", diagram.names_height as u32);
+        html! { <div class="pinned-names" aria-hidden="true"><svg viewBox={area}>{ names }</svg></div> }
+    });
+
     html! {
         <>
             <svg viewBox={format!("0 0 {width} {height}")}>{ shapes }{ for current_step }</svg>
+            <>{ names }</>
             if !diagram.messages.is_empty() { <ol class="hidden">{ for messages }</ol> }
         </>
     }

@@ -9,7 +9,8 @@ use web_sys::{Element, Event};
 /// in view, below any sticky header. A story's sticky sentence counts as its lower edge.
 fn scroll_distance(first: &Element, last: &Element, holder: &Element) -> i32 {
     const MARGIN: f64 = 12.0;
-    const HEADER: &str = ":scope > .sheet-head, :scope > .sheet-body > .sheet-head";
+    const HEADER: &str =
+        ":scope > .sheet-head, :scope > .sheet-body > .sheet-head, :scope.story .pinned-names";
     const FOOTER: &str = ":scope.story .card-foot";
 
     let room = holder.get_bounding_client_rect();

@@ -21,6 +21,7 @@ use super::paint::{DiagramHighlights, Painting, paint};
 use super::plan::{DiagramPlan, PlanOptions};
 use crate::scene::geometry::{Rect, Size};
 use crate::scene::shape::Shape;
+use crate::scene::styles::shapes::ShapeTone;
 use crate::scene::target::ClickTarget;
 use bands::Bands;
 use bivalent_wire::link::figure::{Figure, TimeDirection};
@@ -198,6 +199,13 @@ impl DiagramPicture {
     /// Returns the shapes at a step. Those of later steps are faint.
     pub fn at_step(&self, step: u32) -> Vec<Shape> {
         self.shapes.iter().filter_map(|shape| shape.at_step(step)).collect()
+    }
+
+    /// Returns the shapes that belong to no step: the names, their lines and the key.
+    pub fn without_events(&self) -> Vec<Shape> {
+        let has_step =
+            |shape: &&Shape| matches!(shape.tone, ShapeTone::OfStep(_) | ShapeTone::During(..));
+        self.shapes.iter().filter(|shape| !has_step(shape)).cloned().collect()
     }
 }
 

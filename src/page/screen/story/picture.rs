@@ -2,14 +2,15 @@
 
 use crate::figure::picture::{MIN_WIDTH, render_diagram, render_picture};
 use crate::overlay::embedded::EmbeddedRing;
-use crate::platform::scroll;
 use crate::platform::viewport::use_element_size;
+use crate::platform::{browser, scroll};
 use crate::run::diagram::DiagramWithoutStops;
 use crate::state::{Document, PageState};
 use bivalent_draw::{Look, PictureOptions, draw_history, draw_run};
 use bivalent_wire::StepNote;
 use bivalent_wire::link::figure::{Figure, FigureViews};
 use bivalent_wire::presentation::ViewKind;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// A diagram is enlarged by up to `ZOOM` where it is wider than an article.
@@ -59,8 +60,10 @@ pub fn StoryPicture(
     let now = state.run_view().map(|run| run.step).or(*frame).unwrap_or(u32::MAX);
 
     // A tall diagram keeps its current step in view. Beside a second picture, that would hide the other.
-    use_effect_with((*diagram).as_ref().map(|diagram| (now, diagram.size)), |shown| {
-        if shown.is_some() {
+    let (size, own_room) = ((*diagram).as_ref().map(|diagram| diagram.size), room.clone());
+    use_effect_with((now, width, size), move |_| {
+        pin_names_below_verdicts(&own_room);
+        if size.is_some() {
             scroll::scroll_to_selector(".card-picture:only-child .current-step", ".story");
         }
     });
@@ -82,4 +85,12 @@ pub fn StoryPicture(
         None => Html::default(),
     };
     html! { <div ref={room} class="story-picture">{ picture }</div> }
+}
+
+/// Tells the style sheet the height of the card's head, which depends on the verdicts in it.
+fn pin_names_below_verdicts(room: &NodeRef) {
+    let head = browser::find(".story .card-head");
+    if let Some((room, head)) = room.cast::<HtmlElement>().zip(head) {
+        browser::set_style(&room, "--head-height", &format!("{}px", head.client_height()));
+    }
 }

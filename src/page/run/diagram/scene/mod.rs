@@ -317,7 +317,11 @@ impl CanvasState {
         }
         let branch = |data: &DiagramData| current_branch_id(&data.view);
         let place = |data: &DiagramData| (branch(data), data.view.step, data.view.steps);
-        let moved = is_new || is_other_run || before.as_ref().map(place) != Some(place(data));
+        // The comparison at the end of a what-if takes room from the picture.
+        let has_shrunk = data.fork.is_some()
+            && before.as_ref().is_some_and(|before| data.size.height < before.size.height);
+        let has_stepped = before.as_ref().map(place) != Some(place(data));
+        let moved = is_new || is_other_run || has_stepped || has_shrunk;
         let is_held = matches!(
             self.gesture,
             PointerMode::Drag(_) | PointerMode::Pan(_) | PointerMode::Pinch(..)
