@@ -4,6 +4,7 @@ use bivalent_wire::link::block::{
     POINT_AT, Subject, is_bare_program, leading_settings, plain_key, starts_function,
     starts_program,
 };
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use std::ops::Range;
@@ -128,6 +129,14 @@ pub fn note(text: &str, name: &str, language: Language) -> Inserted {
     item(text, 0, &format!("{POINT_AT} {name}"), &say!(language, "Your note", "标注文字"))
 }
 
+/// Makes the diagram the picture of the original, because no other shows notes.
+pub fn with_diagram(text: &str) -> String {
+    let name = ViewKind::Diagram.name();
+    let (mut text, value) = item(text, 0, "view", name);
+    text.replace_range(value, name);
+    text
+}
+
 /// Adds the line `name: placeholder` to a track, or selects the value of the line with that name.
 fn item(text: &str, track: usize, name: &str, placeholder: &str) -> Inserted {
     let (part, at, indent) = place_of_track(text, track);
@@ -183,6 +192,14 @@ mod tests {
     fn caption_goes_above_a_table() {
         let (text, _) = caption("view: grid\nA: p1\n", 0, "end", Language::English);
         assert_eq!(text, "view: grid\nend: Your caption\nA: p1\n");
+    }
+
+    #[test]
+    fn diagram_replaces_the_pictures_of_a_line_and_of_a_link() {
+        for text in ["#v1/raft\nview: stage, logs\n", "#v1/raft?fig-view=stage,logs\n"] {
+            let (block, _) = Block::parse(&with_diagram(text), Language::English).expect(text);
+            assert_eq!(block.figure.views(), Some(ViewKind::Diagram.into()), "{text}");
+        }
     }
 
     #[test]

@@ -12,9 +12,11 @@ use crate::session::catalog::fetch_data;
 use crate::state::Edit;
 use crate::texts;
 use bivalent_wire::link::block::{Subject, leading_settings, starts_with_settings};
+use bivalent_wire::link::figure::Figure;
 use bivalent_wire::link::what_if::MAX_WHAT_IFS;
 use bivalent_wire::navigation::catalog::CaseBlock;
 use bivalent_wire::phrase;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use yew::prelude::*;
 
@@ -118,6 +120,11 @@ fn add_note(page: &PageContext, props: &ToolbarProps) -> Option<Callback<MouseEv
     let figure =
         props.check.current_figure().filter(|_| position.track == 0 && position.step > 0)?;
     let (name, text) = (position.step_of(figure)?.name.clone(), text_with_header(props)?);
+
+    // A figure without chosen pictures turns into a diagram by itself.
+    let chosen = Figure::of_link(&figure.link).views();
+    let lacks_diagram = chosen.is_some_and(|views| !views.contains(ViewKind::Diagram));
+    let text = if lacks_diagram { insertions::with_diagram(&text) } else { text };
     Some(inserting(&page.session, move |_| insertions::note(&text, &name, language)))
 }
 
