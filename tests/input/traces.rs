@@ -512,3 +512,15 @@ fn other_text_is_told_which_notations_open() {
         assert!(error.to_string().contains("sequenceDiagram"), "{error}");
     }
 }
+
+#[test]
+fn unknown_text_is_told_which_formats_are_read() {
+    for (text, advice) in [
+        ("hello", "no known format"),
+        ("sequenceDiagam\nA->>B: hi", "the line `sequenceDiagram`"),
+        ("flowchart LR\nA --> B", "only sequence diagrams"),
+    ] {
+        let error = Document::import(text).err().expect(text).to_string();
+        assert!(error.contains(advice), "{text}: {error}");
+    }
+}

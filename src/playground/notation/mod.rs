@@ -39,6 +39,16 @@ const PLANTUML: Phrase = phrase!(
     "这是 PlantUML 图，Bivalent 只能导出这种格式，不能导入。请把它改写成 Mermaid 的 `sequenceDiagram`，每条消息写成 `A->>B: 文字`"
 );
 
+const OTHER_MERMAID: Phrase = phrase!(
+    "of Mermaid's diagrams, Bivalent reads only sequence diagrams. Begin with the line `sequenceDiagram`, and write each message as `A->>B: text`",
+    "在 Mermaid 的各种图中，Bivalent 只读取时序图。第一行请写 `sequenceDiagram`，每条消息写成 `A->>B: 文字`"
+);
+
+const UNKNOWN_FORMAT: Phrase = phrase!(
+    "this text has no known format: expected a link, a run file, a Mermaid `sequenceDiagram`, vector clocks, a Paxos table or a history",
+    "无法识别这段文本的格式：应为链接、运行文件、Mermaid 的 `sequenceDiagram`、向量时钟、Paxos 表格或操作历史"
+);
+
 /// A text that was converted to a link.
 pub struct Recognized {
     /// The fragment of the link.
@@ -83,11 +93,13 @@ pub(crate) fn unrecognized(text: &str, error: OpenError) -> OpenError {
         return NotationError::new(None, |language| error.explain(language)).into();
     }
 
-    let reason = phrase!(
-        "this is not a JSON file, and it has no link, Mermaid `sequenceDiagram`, vector clocks, Paxos table or history",
-        "这不是 JSON 文件，其中也没有链接、Mermaid 的 `sequenceDiagram`、向量时钟、Paxos 表格或操作历史"
-    );
+    let reason = if resembles_mermaid(head(text)) { OTHER_MERMAID } else { UNKNOWN_FORMAT };
     NotationError::new(None, |language| reason.say(language).to_owned()).into()
+}
+
+/// True if a text has the arrows of a Mermaid diagram.
+fn resembles_mermaid(text: &str) -> bool {
+    !text.contains("<!--") && ["->>", "-->"].iter().any(|arrow| text.contains(arrow))
 }
 
 /// Returns the diagrams of a text, or the executions of a log as diagrams; `None` if it has neither.

@@ -5,6 +5,7 @@ use crate::notation::{head, markdown, recognize, traces};
 use crate::{Document, OpenError};
 use bivalent_history::lab::{HistoryEditor, HistoryEditorError};
 use bivalent_protocols::paxos::table;
+use bivalent_session::{LoadError, RunFileError};
 use bivalent_wire::link::block::{
     BlockError, Subject, is_key, is_numbered, is_setting, key_and_value, leading_settings,
     mark_items, unknown_setting,
@@ -44,6 +45,7 @@ impl<'a> ImportedBlock<'a> {
         let is_known = table::is_table(&notation)
             || bivalent_history::is_history(&notation)
             || notation.contains("\"bivalent-run\"")
+            || notation.trim_start().starts_with('{')
             || traces(head(&notation)).is_some();
         is_known.then_some(Self { items, line, notation })
     }
@@ -78,10 +80,17 @@ impl<'a> ImportedBlock<'a> {
             return BlockError { line, message: error.reason(language) };
         }
 
-        // The other readers name the faulty line only in their message.
+        let line = match error {
+            // JSON counts its lines from the first one that is not blank.
+            OpenError::Run(LoadError::File(
+                RunFileError::NotJson { line, .. } | RunFileError::Form { line, .. },
+            )) => self.line + line.saturating_sub(1),
+            // The other readers name the faulty line only in their message.
+            _ => self.line,
+        };
         let why = error.explain(language);
         let message = say!(language, "in this block, {why}", "在这个代码块中，{why}");
-        BlockError { line: self.line, message }
+        BlockError { line, message }
     }
 
     /// Warns about each line above the first row that looks like a setting, but that the notation's
@@ -159,4 +168,20 @@ fn names_step_in_words(line: &str) -> bool {
         let is_one_word = key.is_ascii() && !key.contains(' ');
         key.starts_with(char::is_alphabetic) && !is_one_word && !value.is_empty()
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn error_of_broken_json_is_on_its_line() {
+        for first in ["\"format\": \"bivalent-run\",", "\"a\": 1,"] {
+            let json = format!("{{\n{first}\noops\n}}\n");
+            for (text, line) in [(format!("title: T\n\n{json}"), 5), (json, 3)] {
+                let read = ImportedBlock::split(&text).expect(&text).read(Language::English);
+                assert_eq!(read.err().map(|error| error.line), Some(line), "{text}");
+            }
+        }
+    }
 }
