@@ -221,3 +221,9 @@ fn run_without_a_rule_is_offered_beside_the_run_with_it() {
     assert!(count > 0);
     assert_eq!(offered_comparisons("#v1/paxos?n=3&at=20", English), []);
 }
+
+#[test]
+fn figure_is_offered_beside_its_what_ifs() {
+    let link = "#v1/commit?n=3&at=6&fig-if=A%20crash/2/do=crash.0/at=12";
+    assert_eq!(panels(&offered_comparisons(link, English)[0].link, English).len(), 2);
+}

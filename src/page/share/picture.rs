@@ -21,6 +21,10 @@ const COPY_MARKDOWN: Phrase = phrase!("Copy the Markdown", "复制 Markdown");
 const CANCEL: Phrase = phrase!("Cancel", "取消");
 const CANCELLED: Phrase = phrase!("Cancelled.", "已取消。");
 const COMPARISONS: Phrase = phrase!("What to compare", "对比的内容");
+const NOTHING_TO_COMPARE: Phrase = phrase!(
+    "A comparison needs a second run. Add a what-if to this one in the editor.",
+    "对比图需要另一次运行。请在编辑器中为这次运行添加一个假设情形。"
+);
 const EDIT: Phrase = phrase!("Open in the editor", "在编辑器中打开");
 const RETRY: Phrase = phrase!("Try again", "重试");
 
@@ -105,15 +109,11 @@ pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
     let attempt = use_state_eq(|| 0);
 
     let comparisons = figure.recorded().map_or(&[][..], |files| &files.comparisons);
-    let is_offered = |(kind, ..): &(Kind, Phrase, Phrase)| match *kind {
-        // `bivalent.html` lacks the renderer of GIFs.
-        GIF => !location::is_single_file(),
-        Kind::Comparison => !comparisons.is_empty(),
-        _ => true,
-    };
+    // `bivalent.html` lacks the renderer of GIFs.
+    let is_offered =
+        |(kind, ..): &(Kind, Phrase, Phrase)| *kind != GIF || !location::is_single_file();
     let kinds: Vec<_> = KINDS.into_iter().filter(is_offered).collect();
-    // The comparisons are gone while the figure is recorded again.
-    let (kind, _, about) = *kinds.get(*chosen).unwrap_or(&kinds[0]);
+    let (kind, _, about) = kinds[*chosen];
     let comparison = comparisons.get(*chosen_comparison).filter(|_| kind == Kind::Comparison);
     let is_cancelled = *cancelled == Some(kind);
     let (link, poster) = figure.shown();
@@ -138,6 +138,9 @@ pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
     let result = match kind {
         _ if let Some(Err(error)) = &figure.files => Some(Err(error.clone())),
         _ if is_cancelled => Some(Err(CANCELLED.say(language).to_owned())),
+        Kind::Comparison if poster.is_some() && comparisons.is_empty() => {
+            Some(Err(NOTHING_TO_COMPARE.say(language).to_owned()))
+        }
         Kind::Poster(_) | Kind::Comparison => of_poster,
         Kind::Animation(_) => of_animation,
     };

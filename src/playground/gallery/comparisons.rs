@@ -3,14 +3,14 @@
 //! Each is a block in `comparisons/`, whose texts have the form `English | 中文`. A run without one
 //! of its rules is also compared with the same run that has the rule.
 
-use crate::export::{Film, block_link};
+use crate::export::{Extent, Film, block_link, outgoing_link};
 use crate::what_if::failure;
 use crate::{Link, open_at_link_step};
 use bivalent_session::story;
-use bivalent_wire::link::block::starts_program;
+use bivalent_wire::link::block::{Block, starts_program};
 use bivalent_wire::link::figure::{Figure, MAX_CAPTION_CHARS, OfferedComparison};
-use bivalent_wire::link::fragment::LinkFragment;
-use bivalent_wire::link::what_if::WhatIf;
+use bivalent_wire::link::fragment::{LinkFragment, unseal};
+use bivalent_wire::link::what_if::{ORIGINAL, WhatIf};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ColourTheme, ComparisonPictures, phrase, say};
 
@@ -96,7 +96,21 @@ pub fn offered_comparisons(link: &str, language: Language) -> Vec<OfferedCompari
         let title = comparison.title.say(language).to_owned();
         Some(OfferedComparison { title, link: comparison.link(language)? })
     });
-    with_and_without_rule(link, language).into_iter().chain(ready_made).collect()
+    let own = [with_what_ifs(link, language), with_and_without_rule(link, language)];
+    own.into_iter().flatten().chain(ready_made).collect()
+}
+
+/// Compares a figure with the what-ifs that its author has written.
+fn with_what_ifs(link: &str, language: Language) -> Option<OfferedComparison> {
+    Figure::of_link(link).what_ifs.filter(|all| !all.is_empty())?;
+
+    // The figure's own link may hold text that it hides.
+    let published = outgoing_link(link, Extent::Figure).ok()?.link;
+    let mut block = Block::of_link(&unseal(&published), language).ok()?;
+    block.figure.comparison.get_or_insert_with(|| ORIGINAL.say(language).to_owned());
+
+    let title = say!(language, "With its what-ifs", "与假设情形对比");
+    Some(OfferedComparison { title, link: block.link() })
 }
 
 /// Compares a run that fails without a rule with its replay under that rule, if that does not fail.
