@@ -10,6 +10,7 @@ use bivalent_wire::link::block::{Subject, fenced, first_comment, is_bare_program
 use bivalent_wire::link::figure::Figure;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ExportedFile, FileContent, phrase};
+use wasm_bindgen::JsValue;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -63,7 +64,10 @@ pub fn draft_menu(page: &PageContext, editor: &EditorState, onclose: Callback<()
     let draft_row = |(draft, text): &(Draft, String)| {
         let (title, is_open) = (title(text, language), *draft == editor.draft);
         let count = text.lines().count();
-        let size = bivalent_wire::say!(language, "{count} lines", "{count} 行");
+        let size =
+            (count > 1).then(|| bivalent_wire::say!(language, "{count} lines", "{count} 行"));
+        let time = draft.edited_at().map(|time| local_time(time, language));
+        let details = Vec::from_iter(size.into_iter().chain(time)).join(" · ");
         let (draft, text) = (draft.clone(), text.clone());
         let onclick = action(Box::new(move |session| {
             let (text, draft) = (text.clone(), Some(draft.clone()));
@@ -71,7 +75,7 @@ pub fn draft_menu(page: &PageContext, editor: &EditorState, onclose: Callback<()
         }));
         html! {
             <button type="button" class="row" aria-current={is_open.then_some("true")} {onclick}>
-                <span>{ title }</span>if count > 1 { <small>{ size }</small> }
+                <span>{ title }</span><small>{ details }</small>
             </button>
         }
     };
@@ -91,6 +95,12 @@ pub fn draft_menu(page: &PageContext, editor: &EditorState, onclose: Callback<()
             { for all.iter().map(draft_row) }
         </div>
     }
+}
+
+/// Writes a time, in milliseconds since 1970, for the reader's time zone.
+fn local_time(milliseconds: u64, language: Language) -> String {
+    let date = js_sys::Date::new(&(milliseconds as f64).into());
+    date.to_locale_string(language.tag(), &JsValue::UNDEFINED).into()
 }
 
 fn save_file(session: &SessionHandle) {

@@ -13,6 +13,11 @@ pub fn document() -> Option<Document> {
     window()?.document()
 }
 
+/// Returns the time in milliseconds since 1970, or 0 without a window.
+pub fn now() -> u64 {
+    window().map_or(0, |_| js_sys::Date::now() as u64)
+}
+
 /// Returns the root element, which carries the language and the theme.
 pub fn root_element() -> Option<Element> {
     document()?.document_element()

@@ -3,9 +3,10 @@
 //! The first edit of a link or an example starts a new draft, so it never replaces another text.
 
 use super::progress::{self, fnv1a_hex};
-use crate::platform::storage;
+use crate::platform::{browser, storage};
 
-/// The key of the list of drafts: one line each, the last edited first. A line starts with the id.
+/// The key of the list of drafts: one line each, the last edited first. A line has the id, and
+/// after a tab the time of the last edit in milliseconds since 1970, unless an earlier version wrote it.
 const INDEX_KEY: &str = "bivalent.programs";
 
 /// The start of the `sessionStorage` keys under which earlier versions stored the edit of a text.
@@ -46,10 +47,17 @@ impl Draft {
         progress::is_program_draft_unsaved(&self.id)
     }
 
+    /// Returns the time of the last edit, in milliseconds since 1970.
+    pub fn edited_at(&self) -> Option<u64> {
+        let index = progress::load(INDEX_KEY)?;
+        index.lines().find_map(|line| line.strip_prefix(&self.id)?.trim().parse().ok())
+    }
+
     /// Stores the text. Returns false if the browser's storage is full or blocked.
     pub fn save(&self, text: &str) -> bool {
         let is_saved = progress::save_program_draft(&self.id, text);
-        let is_listed = progress::save(INDEX_KEY, &format!("{}\n{}", self.id, self.others()));
+        let line = format!("{}\t{}", self.id, browser::now());
+        let is_listed = progress::save(INDEX_KEY, &format!("{line}\n{}", self.others()));
         is_saved && is_listed
     }
 
