@@ -425,3 +425,30 @@ fn every_slide_has_1920_by_1080_pixels() {
         }
     }
 }
+
+#[test]
+fn tall_figure_is_laid_out_for_the_shape_of_a_slide() {
+    for link in [
+        "#v1/raft?name=opening&do=32:crash.3;52:ask.0.command.901&at=70&fig-view=stage,logs",
+        "#v1/paxos?proposers=1&backoff=on&name=opening&do=17:crash.0&at=44&fig-view=diagram",
+    ] {
+        let slides = export_slides(link, FigureOptions::default(), Language::English, None);
+        let slide = String::from_utf8_lossy(slides.expect(link)[0].content.bytes()).into_owned();
+
+        let (_, transform) = slide.split_once("<g transform=\"translate(").expect("a picture");
+        let margin: f64 = transform.split(' ').next().and_then(|it| it.parse().ok()).expect(link);
+        assert!(margin < 100.0, "{link} leaves {margin} px at each side");
+    }
+}
+
+#[test]
+fn poster_does_not_describe_the_step_of_a_hidden_process() {
+    let caption = |link: &str| {
+        let film = Film::record(link, Language::English).expect(link);
+        film.frame(usize::MAX, ColourTheme::Light).caption
+    };
+    for step in 1..=6 {
+        let caption = caption(&format!("#v1/commit?n=3&at={step}&fig-view=diagram&fig-hide=p2"));
+        assert!(!caption.starts_with("p2 "), "step {step}: {caption}");
+    }
+}

@@ -227,7 +227,7 @@ pub fn export_slides<'a>(
     raster: Option<&Rasterizer>,
 ) -> Result<Vec<ExportedFile>, ExportError> {
     let film = Film::record(source, language)?;
-    let film = if options.small { film.into_narrow() } else { film };
+    let film = if options.small { film.into_narrow() } else { film.into_wide()? };
 
     let mut files = Vec::new();
     for (svg, stem) in film.slides(options.shade) {

@@ -12,8 +12,8 @@ const GAP: u32 = 8;
 pub struct Key([Canvas; 2]);
 
 impl Key {
-    pub fn new(language: Language) -> Self {
-        Self(WIDTHS.map(|width| Canvas::new((width, 0), language)))
+    pub fn new(wide: u32, language: Language) -> Self {
+        Self([wide, WIDTHS[1]].map(|width| Canvas::new((width, 0), language)))
     }
 
     /// Adds a frame. At a stop, it explains the latest frame of the pictures.

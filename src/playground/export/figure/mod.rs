@@ -51,6 +51,8 @@ pub const HOMEPAGE: &str = env!("CARGO_PKG_HOMEPAGE");
 const MAX_STEPS: u32 = 1000;
 /// The widths for which the picture is laid out: an article's column, and a phone.
 const WIDTHS: [u32; 2] = [700, 360];
+/// The widths that are tried for a slide, if the layout for an article is too tall.
+const SLIDE_WIDTHS: [u32; 3] = [960, 1200, 1440];
 
 /// A recorded figure. [`Film::record`] creates one; the default has no frames, and cannot be drawn.
 #[derive(Default)]
@@ -379,6 +381,24 @@ impl Film {
     pub fn into_narrow(mut self) -> Self {
         self.layouts.drain(..self.layouts.len() - 1);
         Self { name: format!("{}.narrow", self.name), ..self }
+    }
+
+    /// Returns the figure with the layout that is largest on a slide. With more width, two pictures
+    /// stand side by side, and the time of a diagram runs across.
+    pub(super) fn into_wide(mut self) -> Result<Self, ExportError> {
+        let link = unseal(&self.outgoing.link);
+        for width in SLIDE_WIDTHS {
+            let scale = still::slide_scale(&self, &self.layouts[0]);
+            if !self.is_run || scale * f64::from(width) >= still::SLIDE.width {
+                break;
+            }
+
+            let wider = record::record_at_width((&link).into(), width, self.language, None)?;
+            if still::slide_scale(&self, &wider.layouts[0]) > scale {
+                (self.layouts, self.moments) = (wider.layouts, wider.moments);
+            }
+        }
+        Ok(self)
     }
 
     /// Returns the captioned steps as the panels (a), (b), (c) of one picture.

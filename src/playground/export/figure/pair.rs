@@ -10,20 +10,31 @@ use bivalent_wire::presentation::ViewKind;
 const NETWORK_WIDTH: u32 = 290;
 const RING_WIDTH: u32 = 410;
 
+/// The width of a network beside another picture on a slide.
+const SLIDE_NETWORK_WIDTH: u32 = 360;
+
 /// The distance by which a network moves into the margin of the table beside it. Its labels reach
 /// its edges, and would otherwise touch the figure's border.
 const NETWORK_INSET: u32 = 9;
 
-/// Returns the width of one of `views` in an article's column. A network and a table share it.
-pub fn wide_width(view: ViewKind, views: FigureViews, run: &RunView) -> u32 {
-    let [whole, _] = WIDTHS;
-
-    // In a part of the column, a log would fold the entries that the captions name.
-    if !views.are_side_by_side(run) || views.contains(ViewKind::Log) {
+/// Returns the part of the width `whole` that one of `views` gets. A network shares an article's
+/// column with a table, and a slide with any picture.
+pub fn share_of_width(whole: u32, view: ViewKind, views: FigureViews, run: &RunView) -> u32 {
+    let is_slide = whole > WIDTHS[0];
+    let is_shared = match is_slide {
+        true => views.second.is_some() && views.contains(ViewKind::Network),
+        // In a part of the column, a log would fold the entries that the captions name.
+        false => views.are_side_by_side(run) && !views.contains(ViewKind::Log),
+    };
+    if !is_shared {
         return whole;
     }
 
-    let network = if run.overlay.is_some() { RING_WIDTH } else { NETWORK_WIDTH };
+    let network = match run.overlay {
+        Some(_) => RING_WIDTH,
+        None if is_slide => SLIDE_NETWORK_WIDTH,
+        None => NETWORK_WIDTH,
+    };
     if view == ViewKind::Network { network } else { whole - network }
 }
 

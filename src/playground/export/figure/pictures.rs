@@ -51,13 +51,13 @@ pub struct Picture {
     pub arrows: Vec<DescribedArrow>,
 }
 
-/// Returns a layout for each width, with all pictures.
-pub(super) fn layouts(pictures: Vec<Picture>) -> Vec<Layout> {
+/// Returns the layouts of the width `wide` and for a phone, with all pictures.
+pub(super) fn layouts(pictures: Vec<Picture>, wide: u32) -> Vec<Layout> {
     let finish = |Picture { view, canvases, .. }| -> Vec<Layout> {
         canvases.into_iter().map(|canvas| canvas.finish(view)).collect()
     };
     let merge = |first: Vec<Layout>, second: Vec<Layout>| {
-        let pairs = first.into_iter().zip(second).zip(WIDTHS);
+        let pairs = first.into_iter().zip(second).zip([wide, WIDTHS[1]]);
         pairs.map(|((first, second), width)| pair::merge(first, second, width)).collect()
     };
     pictures.into_iter().map(finish).reduce(merge).unwrap_or_default()
@@ -98,7 +98,8 @@ pub fn run_picture(
 ) -> Picture {
     let language = options.language;
     let height = height(view, views.second.is_some(), run);
-    let mut canvases = canvases(pair::wide_width(view, views, run), height, language);
+    let wide = pair::share_of_width(options.width as u32, view, views, run);
+    let mut canvases = canvases(wide, height, language);
     let is_panel = options.figure.comparison.is_some();
     let look = Look { is_panel, ..Look::new(Surface::Card, &Vec::from_iter(views.iter())) };
     let mut left_out = BTreeSet::new();

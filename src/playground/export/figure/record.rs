@@ -35,7 +35,17 @@ const OVERLAY_BATCH: u64 = 100_000;
 /// Records a link that has passed the gate, without its what-ifs.
 /// The link of a what-if comes with that and its original.
 pub fn record(
+    source: FigureSource<'_>,
+    language: Language,
+    what_if: Option<(&Alternative, &Film)>,
+) -> Result<Film, ExportError> {
+    record_at_width(source, WIDTHS[0], language, what_if)
+}
+
+/// Like [`record`], but lays a run out for `width` instead of an article's column.
+pub fn record_at_width(
     FigureSource { link, file }: FigureSource<'_>,
+    width: u32,
     language: Language,
     what_if: Option<(&Alternative, &Film)>,
 ) -> Result<Film, ExportError> {
@@ -67,7 +77,7 @@ pub fn record(
                 at_issue = property_at_issue(session, inherited, language);
                 figure.properties = at_issue.clone().map(|name| vec![name]);
             }
-            let run = record_run(session, &story, &figure, fork, language)?;
+            let run = record_run(session, &story, &figure, fork, width, language)?;
             Film { at_issue, bugs: titles(&story.bugs), ..run }
         }
         Document::Overlay(overlay) => record_overlay(overlay, &figure, language)?,
@@ -106,8 +116,8 @@ pub fn record_stage(
     let canvas = Canvas::new((350 + 22 * processes, 380 + 16 * processes), language);
     let figure =
         Figure { poster: Some(first), captions: Figure::captions_of(&whole), ..Figure::default() };
-    let replay =
-        RecordingPlan { figure: &figure, views: ViewKind::Network.into(), first, language };
+    let views = ViewKind::Network.into();
+    let replay = RecordingPlan { figure: &figure, views, first, width: WIDTHS[0], language };
     let picture = Picture {
         view: ViewKind::Network,
         look: Look::new(Surface::Workbench, &[ViewKind::Network]),
@@ -236,6 +246,7 @@ fn record_run(
     story: &Story,
     figure: &Figure,
     fork: Option<u32>,
+    width: u32,
     language: Language,
 ) -> Result<Film, FilmError> {
     session.seek(story.end);
@@ -246,12 +257,13 @@ fn record_run(
     if let Some(view) = views.iter().find(|view| !view.is_available(&whole)) {
         return Err(FilmError::View(view));
     }
-    let options = PictureOptions { fork, ..PictureOptions::new(figure, 0.0, language) };
+    let options =
+        PictureOptions { fork, ..PictureOptions::new(figure, f64::from(width), language) };
     let picture = |view| pictures::run_picture(session, &whole, view, views, first, options);
     let pictures = views.iter().map(picture).collect();
 
     let has_stretches = Story::has_stretches(&whole);
-    let replay = RecordingPlan { figure, views, first, language };
+    let replay = RecordingPlan { figure, views, first, width, language };
     let mut recording = replay.record(session, whole, pictures, &mut |_| {});
     if has_stretches {
         hurry_between_stops(&mut recording.moments, first, figure);
@@ -315,6 +327,8 @@ struct RecordingPlan<'a> {
     figure: &'a Figure,
     views: FigureViews,
     first: u32,
+    /// The width of the wider layout.
+    width: u32,
     language: Language,
 }
 
@@ -327,7 +341,7 @@ impl RecordingPlan<'_> {
         mut pictures: Vec<Picture>,
         on_step: &mut dyn FnMut(&[PropertyStatus]),
     ) -> Film {
-        let Self { figure, views, first, language } = self;
+        let Self { figure, views, first, width, language } = self;
         let mut moments = Vec::new();
         let captions = &figure.captions;
         let is_narrated = |step: &u32| {
@@ -335,7 +349,7 @@ impl RecordingPlan<'_> {
         };
         let narrated = (first..=whole.step).filter(is_narrated);
         let variables = pictures::changed_variables(session, narrated, language);
-        let mut key = Key::new(language);
+        let mut key = Key::new(width, language);
         session.seek(first);
         for step in first..=whole.step {
             session.step(u32::from(step > first));
@@ -349,12 +363,14 @@ impl RecordingPlan<'_> {
 
             let view = IdentityRc::new(view);
             let event = session.events(step, step + 1, language).events.pop().unwrap_or_default();
+            let is_hidden = event.process.is_some_and(|p| figure.hidden.contains(&format!("p{p}")))
+                && views.iter().all(|view| view == ViewKind::Diagram);
+            let is_omitted = pictures.iter().all(|picture| picture.left_out.contains(&step));
             moments.push(Moment {
                 time: view.now,
                 duration: view.coming.as_ref().map_or(0, NextStep::duration),
                 text: single_line(&event.text),
-                is_left_out: step < whole.step
-                    && pictures.iter().all(|picture| picture.left_out.contains(&step)),
+                is_left_out: is_hidden || is_omitted && step < whole.step,
                 verdicts: verdicts(&view, figure, language),
                 lines: session.lines_run(event.process),
             });
@@ -371,7 +387,7 @@ impl RecordingPlan<'_> {
         let diagram = pictures.iter().find(|picture| !picture.messages.is_empty());
         let messages = diagram.map_or_default(|picture| picture.messages.clone());
         let arrows = diagram.map_or_default(|picture| picture.arrows.clone());
-        let mut layouts = pictures::layouts(pictures);
+        let mut layouts = pictures::layouts(pictures, width);
         if figure.comparison.is_none() {
             key.append_to(&mut layouts);
         }

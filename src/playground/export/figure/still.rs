@@ -32,7 +32,7 @@ const STOP_PITCH: f64 = 21.0;
 /// The maximum number of characters that are kept of the text of a step. A caption is never cut.
 const MAX_EVENT_CHARS: f64 = 200.0;
 /// The size of a slide. Its PNG has twice as many pixels each way.
-const SLIDE: Size = Size::new(960.0, 540.0);
+pub const SLIDE: Size = Size::new(960.0, 540.0);
 /// The maximum number of panels in a row.
 const MAX_COLUMNS: usize = 4;
 
@@ -221,11 +221,18 @@ pub fn render(
     still.finish(Size::new(frame.width, frame.height(layout, kind)))
 }
 
+/// Returns the greatest scale at which a layout fits a slide, with its texts.
+pub fn slide_scale(film: &Film, layout: &Layout) -> f64 {
+    let frame = Frame::new(film, layout.size.0);
+    let (width, height) = (frame.width, frame.height(layout, StillKind::Slide));
+    (100.0 * (SLIDE.width / width).min(SLIDE.height / height)).floor() / 100.0
+}
+
 /// Renders a frame in the middle of a slide, as large as it fits.
 pub fn render_slide(film: &Film, layout: &Layout, index: usize, theme: ColourTheme) -> String {
     let frame = Frame::new(film, layout.size.0);
     let (width, height) = (frame.width, frame.height(layout, StillKind::Slide));
-    let scale = (100.0 * (SLIDE.width / width).min(SLIDE.height / height)).floor() / 100.0;
+    let scale = slide_scale(film, layout);
     let [x, y] = [SLIDE.width - scale * width, SLIDE.height - scale * height]
         .map(|rest| round_to_tenths(rest / 2.0));
 
