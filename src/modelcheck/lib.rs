@@ -8,6 +8,7 @@
 
 mod decision;
 mod driver;
+mod experiment;
 pub mod explore;
 pub mod flp;
 mod simulation;

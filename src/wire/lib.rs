@@ -44,6 +44,7 @@ pub use navigation::gallery::{
     SearchTopic,
 };
 pub use search::budget::{DEFAULT_FAULT_BUDGET, FaultBudget, UNLIMITED};
+pub use search::cause::{CauseKind, CheckedCause};
 pub use search::explore::{
     Counterexample, ExplorationStatus, RoundResult, SearchAssumptions, SearchRound, SearchScope,
     SearchTarget, StuckCause, SuggestedAssumption,

@@ -247,7 +247,7 @@ fn search_reaches_the_states_of_random_runs_of_random_programs() {
 
 /// Returns a program with few local states. Its property reads only `x`, and a process with `h == 2`
 /// ignores messages.
-fn finite_program(rng: &mut KeyedRng) -> String {
+pub(super) fn finite_program(rng: &mut KeyedRng) -> String {
     let mut source = "x = 0\nh = 0\nd: disk = 0\n".to_owned();
     for handler in ["start()", "a(sender, v)", "b(sender)", "t()"] {
         source += &format!("def on_{handler}:\n");

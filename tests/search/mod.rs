@@ -1,6 +1,7 @@
 //! Tests of the model checker.
 
 mod adversary;
+mod causes;
 mod claims;
 mod completeness;
 mod coverage;

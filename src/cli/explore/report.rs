@@ -10,11 +10,14 @@ use bivalent_wire::link::fragment::seal;
 use bivalent_wire::property::{as_noun, describe_difference};
 use bivalent_wire::words::{Language, first_sentence};
 use bivalent_wire::{
-    Conclusion, DiagnosticView, ExplorationStatus, SearchEvidence, SearchScope, SearchSummary,
-    SearchTarget, VerdictStatus, ViolationView, say,
+    CheckedCause, Conclusion, DiagnosticView, ExplorationStatus, SearchEvidence, SearchScope,
+    SearchSummary, SearchTarget, VerdictStatus, ViolationView, say,
 };
 use serde_json::{Value, json};
 use std::error::Error;
+
+/// The number of causes that are sought for a counterexample.
+const MAX_CAUSES: usize = 2;
 
 /// The result of a search, ready to be printed.
 pub struct SearchReport {
@@ -39,6 +42,7 @@ struct Evidence {
     link: Option<String>,
     violation: Option<ViolationView>,
     missed_goal: Option<ViolationView>,
+    causes: Vec<CheckedCause>,
 }
 
 impl SearchReport {
@@ -75,6 +79,8 @@ impl SearchReport {
             Some(trace) => Some(counterexample_link(run, trace)?),
             None => prior.as_ref().map(|_| run.link().text()),
         };
+        let is_failure = link.is_some() && seeks_violation && !is_stuck;
+        let causes = if is_failure { find_causes(run, language) } else { Vec::new() };
         let script = if link.is_some() { run.view(language).script } else { Default::default() };
         let violation = script.violation.filter(|_| !is_stuck);
 
@@ -85,8 +91,8 @@ impl SearchReport {
         let code = if fails || has_deadlock { VIOLATED } else { 0 };
         let lacks_proof = arguments.require_proof && summary.conclusion != Conclusion::Verified;
 
-        let evidence =
-            Evidence { fails, summary, prior, link, violation, missed_goal: script.missed_goal };
+        let missed_goal = script.missed_goal;
+        let evidence = Evidence { fails, summary, prior, link, violation, missed_goal, causes };
         // Every fix would fail for the same error, or hide it.
         let judged = program.filter(|_| !run.has_runtime_error());
         let fixes = judged.map_or_default(|it| it.judge_fixes(language));
@@ -128,6 +134,7 @@ impl SearchReport {
             json!(status.simulated.as_ref().map_or(0, |simulated| simulated.runs));
         all["violation"] = json!(evidence.violation);
         all["missed_goal"] = json!(evidence.missed_goal);
+        all["causes"] = json!(evidence.causes);
         all["table"] = json!(status.table);
         all["already_violated"] = json!(evidence.prior.is_some());
         all
@@ -154,6 +161,7 @@ impl SearchReport {
         if evidence.fails {
             text += &format_difference(run, language);
         }
+        text += &cause::format_causes(&evidence.causes);
         let failure = evidence.violation.as_ref().or(evidence.missed_goal.as_ref());
         text += &cause::format_key_lines(failure, language);
         if let Some(table) = self.status.table.as_ref().filter(|_| arguments.details) {
@@ -167,6 +175,8 @@ impl SearchReport {
         if !fixes.is_empty() {
             text.extend(["\n", fixes]);
         }
+        // Scripts take the counterexample's link from the last line.
+        text.extend(evidence.causes.first().map(|it| cause::format_safe_run(it, language)));
         if let Some(link) = &evidence.link {
             let found = finding.filter(|found| found.last_step == run.current_step());
             let link = found.map_or_else(|| link.clone(), |found| found.shared_link(link));
@@ -229,6 +239,12 @@ impl SearchReport {
             ),
         }
     }
+}
+
+/// Returns the causes of the failure at the current step, with links to hand out.
+fn find_causes(run: &Session, language: Language) -> Vec<CheckedCause> {
+    let causes = run.driver().find_causes(MAX_CAUSES, language).into_iter();
+    causes.map(|cause| CheckedCause { link: seal(&cause.link), ..cause }).collect()
 }
 
 /// Returns the line about a goal that still cannot be evaluated at the end of the run, if any.

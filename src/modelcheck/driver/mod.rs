@@ -28,6 +28,7 @@
 //! | `doubts` | the reasons to withhold the tick from a program that violates nothing |
 //! | `values` | small values in place of those that a search has made up |
 //! | `refinement` | the continuation and the cause of a counterexample |
+//! | `causes` | the race or the fault that makes a program's run fail |
 //! | `report` | results as text |
 //! | `errors` | why a search cannot start or continue |
 
@@ -35,6 +36,7 @@ mod assumptions;
 #[cfg(feature = "cli")]
 mod bounded_report;
 mod breach;
+mod causes;
 mod delays;
 mod doubts;
 mod errors;

@@ -83,17 +83,25 @@ pub fn describe_check(finding: &Finding, language: Language) -> String {
     }
 }
 
-fn message_text(Message { kind, fields, .. }: &Message, language: Language) -> String {
+/// Writes a message as in a call, or a reply with its request. `quote` is put around the code.
+fn message_text(Message { kind, fields, .. }: &Message, quote: &str, language: Language) -> String {
     let fields: Vec<_> = fields.iter().map(Value::to_short_literal).collect();
     let fields = super::truncated(&fields.join(", "), 40);
-    match (answered_kind(kind), fields.is_empty()) {
+    let code = |text: &str| format!("{quote}{text}{quote}");
+    match (answered_kind(kind).map(code), fields.is_empty()) {
         (Some(request), true) => say!(language, "the reply to {request}", "{request} 的回复"),
         (Some(request), false) => {
+            let fields = code(&fields);
             say!(language, "the reply {fields} to {request}", "{request} 的回复 {fields}")
         }
-        (None, true) => kind.to_string(),
-        (None, false) => format!("{kind}({fields})"),
+        (None, true) => code(kind),
+        (None, false) => code(&format!("{kind}({fields})")),
     }
+}
+
+/// Names a message in a sentence, with its code between backticks.
+pub fn quote_message(message: &Message, language: Language) -> String {
+    verbatim(message_text(message, "`", language))
 }
 
 fn describe_reply(p: ProcessId, request: &str, reply: &Message, language: Language) -> String {
@@ -122,7 +130,7 @@ pub fn describe_event(process: u32, event: &FlowEvent, language: Language) -> St
         | Calls(_, value)
         | Discards(_, value) => value.to_short_literal(),
         Sends(message, _) | Forges(message) | ReceivesAgain(message) | ReceivesLate(message, _) => {
-            message_text(message, language)
+            message_text(message, "", language)
         }
         Restarts(lost) => list(language, lost.iter().take(MAX_VALUES)),
         StillWaits => String::new(),

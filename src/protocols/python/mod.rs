@@ -70,10 +70,11 @@ use std::collections::BTreeSet;
 
 pub use assumptions::{changed_assumption, scenario_of};
 pub use bivalent_python::{
-    Difference, Program, Value as ProgramValue, Wait, in_language as source_in_language,
-    operation_count, speculate,
+    Difference, Program, Value as ProgramValue, Wait, answered_kind,
+    in_language as source_in_language, operation_count, speculate,
 };
-pub use labels::label_of_ignored;
+pub use explanation::quote_message;
+pub use labels::{input_title, label_of_ignored};
 pub use late_start::LATE_START;
 pub use limits::LimitReached;
 pub use observations::{

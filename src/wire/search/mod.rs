@@ -1,6 +1,7 @@
 //! The model checker's parameters and results.
 
 pub(crate) mod budget;
+pub(crate) mod cause;
 pub(crate) mod explore;
 pub(crate) mod judge;
 pub(crate) mod observations;
