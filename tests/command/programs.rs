@@ -231,10 +231,14 @@ fn explore_prints_the_warnings_of_its_runs() {
 }
 
 #[test]
-fn key_steps_of_a_lost_update_have_both_reads() {
+fn lost_update_is_explained_by_its_stale_read() {
     let printed = folder_with("reads", CANCEL).run("explore a.py --timeouts 0", 1);
-    assert_eq!(printed.matches("DB answers get with 'queued'").count(), 2, "{printed}");
+    let cause = printed.find("DB handles `get` from Worker (step 2) before `put('cancelled')`");
+    assert!(cause.is_some() && cause < printed.find("DB answers get with 'queued'"), "{printed}");
     assert!(!printed.contains("creates True"), "{printed}");
+
+    let json = folder_with("reads-json", CANCEL).run("explore a.py --timeouts 0 --json", 1);
+    assert_has(&json, &["\"causes\": [", "\"kind\": \"order\""]);
 }
 
 #[test]

@@ -153,6 +153,31 @@ fn cause_is_about_this_run() {
 }
 
 #[test]
+fn key_steps_have_the_race_and_the_last_writes() {
+    for (name, expected) in [
+        ("stopped-session", "1: p1 sets state to 'stopped'"),
+        ("lost-job", "4: Redis stores {'id': 'X', 'payload': 'second'"),
+        ("lost-job", "6: Redis removes {'id': 'X', 'payload': 'second'"),
+        ("leaked-socket", "5: Server sets next_socket to 2"),
+        ("leaked-socket", "6: Client stores 1 in connections"),
+        ("raft", "18: p2 sets commit_index to 1"),
+    ] {
+        let run = counterexample(name);
+        let mut link = run.link();
+        // The faulty commit is a last write, so it needs no mark.
+        if name != "raft" {
+            link.scenario.figure.points = run.driver().find_causes(1, English).remove(0).marks;
+        }
+
+        let script = open_at_its_step(&link.write()).view(English).script;
+        let flow = script.failure().and_then(|it| it.data_flow.as_ref()).expect("an explanation");
+        let lines: Vec<_> =
+            flow.lines.iter().map(|it| format!("{}: {}", it.step, it.text)).collect();
+        assert!(lines.iter().any(|line| line.starts_with(expected)), "{expected}: {lines:#?}");
+    }
+}
+
+#[test]
 fn causes_of_the_cases_are_true() {
     let mut explained = 0;
     for case in CASES {

@@ -40,9 +40,10 @@ fn conflict_leads_to_the_line_that_chose_between_its_values() {
             format!("28: R0 starts with entries = [{a}]"),
             format!("53: R1 creates {b}"),
             format!("58: R1 stores {b} in entries"),
-            format!("65: R1 receives ack([{b}]) late, and changes committed"),
+            "65: R1 sets committed to 1".to_owned(),
             format!("52: R2 picks {a} over {b}"),
-            format!("58: R2 stores {a} in entries")
+            format!("58: R2 stores {a} in entries"),
+            "65: R2 sets committed to 1".to_owned()
         ]
     );
     let violation = view(LOG, LOG_COUNTEREXAMPLE, Chinese).script.violation.expect("a violation");
@@ -328,22 +329,6 @@ fn interventions_count_as_the_users_until_the_program_changes() {
     let mut scripted = open("#v1/raft?name=leader-crashes&do=24:crash.3").expect("a valid link");
     scripted.seek(30);
     assert_eq!(scripted.view(English).script.intervened_at, 0);
-}
-
-#[test]
-fn overtaken_delivery_that_changes_a_variable_is_a_key_step() {
-    let source = "latest = 0\ncount = 0\nis_stale = False\n\
-        def on_start():\n    if me == 0:\n        send(2, 'put', 1)\n        send(1, 'go')\n\
-        def on_go(sender):\n    send(2, 'put', 2)\n\
-        def on_put(sender, value):\n    latest = value\n    if count == 1 and latest == 1:\n        is_stale = True\n    count = 1\n\
-        def never_stale(processes):\n    return processes[2].is_stale\n";
-    let lines = explain(source, "next.0-2;next.1-1;next.0-1");
-    assert!(
-        lines
-            .iter()
-            .any(|line| line.starts_with("11: ") && line.ends_with("late, and changes latest")),
-        "{lines:#?}"
-    );
 }
 
 #[test]

@@ -4,14 +4,14 @@ use super::{Arguments, result_table};
 use crate::program::ProgramText;
 use crate::text::{format_json, replace_controls};
 use crate::{CommandResult, Report, VIOLATED, cause};
-use bivalent_playground::Session;
+use bivalent_playground::{Session, open_at_link_step};
 use bivalent_portfolio::tuning::MAX_EXHAUSTIVE_BUTTON_PRESSES;
 use bivalent_wire::link::fragment::seal;
 use bivalent_wire::property::{as_noun, describe_difference};
 use bivalent_wire::words::{Language, first_sentence};
 use bivalent_wire::{
-    CheckedCause, Conclusion, DiagnosticView, ExplorationStatus, SearchEvidence, SearchScope,
-    SearchSummary, SearchTarget, VerdictStatus, ViolationView, say,
+    CheckedCause, Conclusion, DiagnosticView, ExplorationStatus, ScriptView, SearchEvidence,
+    SearchScope, SearchSummary, SearchTarget, VerdictStatus, ViolationView, say,
 };
 use serde_json::{Value, json};
 use std::error::Error;
@@ -81,7 +81,11 @@ impl SearchReport {
         };
         let is_failure = link.is_some() && seeks_violation && !is_stuck;
         let causes = if is_failure { find_causes(run, language) } else { Vec::new() };
-        let script = if link.is_some() { run.view(language).script } else { Default::default() };
+        let script = match causes.first() {
+            Some(cause) => script_with_marks(run, cause, language)?,
+            None if link.is_some() => run.view(language).script,
+            None => ScriptView::default(),
+        };
         let violation = script.violation.filter(|_| !is_stuck);
 
         let summary = self.summarize(run, &scope, language).with_start(&scope, language);
@@ -245,6 +249,17 @@ impl SearchReport {
 fn find_causes(run: &Session, language: Language) -> Vec<CheckedCause> {
     let causes = run.driver().find_causes(MAX_CAUSES, language).into_iter();
     causes.map(|cause| CheckedCause { link: seal(&cause.link), ..cause }).collect()
+}
+
+/// Returns the script of a run, with the steps of a cause among its key steps.
+fn script_with_marks(
+    run: &Session,
+    cause: &CheckedCause,
+    language: Language,
+) -> Result<ScriptView, Box<dyn Error>> {
+    let mut link = run.link();
+    link.scenario.figure.points.clone_from(&cause.marks);
+    Ok(open_at_link_step(link)?.view(language).script)
 }
 
 /// Returns the line about a goal that still cannot be evaluated at the end of the run, if any.

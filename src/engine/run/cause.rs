@@ -32,6 +32,8 @@ pub struct Trace<'a, P: Process> {
     pub restarts: Restarts,
     /// The reactions of the processes, including those that ignore their event.
     pub steps: Vec<Step<'a, P>>,
+    /// The steps at which the run's figure points, such as the two of a race.
+    pub marked: Vec<u32>,
 }
 
 /// Collects a [`Trace`] when called, so that protocols that look for no cause do not pay for one.

@@ -57,6 +57,7 @@ where
         outputs: outputs.collect(),
         states: states.collect(),
         restarts: trace.restarts,
+        marked: trace.marked,
         steps: trace.steps.iter().map(downcast_step).collect(),
     }
 }

@@ -31,7 +31,7 @@ pub fn find_cause(run: &Run<'_>, language: Language) -> Option<Cause> {
     let program = script.program();
     let mut graph = replay(run, program)?;
     let mut flow = DataFlow::default();
-    let mut waits = Vec::new();
+    let (mut waits, mut reads) = (Vec::new(), Vec::new());
     let (title, witnesses) =
         if let Some(property) = program.properties.iter().find(|it| *it.name == *run.property) {
             let view = |p: ProcessId| {
@@ -59,6 +59,7 @@ pub fn find_cause(run: &Run<'_>, language: Language) -> Option<Cause> {
             if property.operator.is_liveness() {
                 waits = endless_waits(run, last);
             }
+            reads = finding.reads;
             (title, finding.witnesses)
         } else if run.property == NO_ERRORS {
             let mut latest = run.states.iter().filter(|it| it.0 == last);
@@ -77,7 +78,7 @@ pub fn find_cause(run: &Run<'_>, language: Language) -> Option<Cause> {
             let calls: Vec<_> = witnesses.iter().map(call).collect();
             (calls.join(&say!(language, ", then ", "，随后 ")), witnesses)
         };
-    let events = [graph.key_events(&witnesses, last), waits].concat();
+    let events = [graph.key_events(&witnesses, &reads, &run.marked, last), waits].concat();
     let text = |it: &KeyEvent| describe_event(it.process, &it.event, language);
     let in_source = events.iter().filter(|it| it.line > 0);
     flow.lines = in_source.map(|it| key_line(program, it.step, it.line, text(it))).collect();

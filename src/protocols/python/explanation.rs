@@ -116,8 +116,8 @@ fn describe_reply(p: ProcessId, request: &str, reply: &Message, language: Langua
 
 pub fn describe_event(process: u32, event: &FlowEvent, language: Language) -> String {
     use FlowEvent::{
-        Calls, Creates, Discards, Forges, Gets, Picks, ReceivesAgain, ReceivesLate, Restarts,
-        Sends, Sets, StartsWith, StillWaits, Stores,
+        Calls, Creates, Discards, Forges, Gets, Picks, Receives, ReceivesAgain, Restarts, Sends,
+        Sets, StartsWith, StillWaits, Stores,
     };
     let p = ProcessId(process);
     let what = match event {
@@ -129,7 +129,7 @@ pub fn describe_event(process: u32, event: &FlowEvent, language: Language) -> St
         | Stores(_, value)
         | Calls(_, value)
         | Discards(_, value) => value.to_short_literal(),
-        Sends(message, _) | Forges(message) | ReceivesAgain(message) | ReceivesLate(message, _) => {
+        Sends(message, _) | Forges(message) | ReceivesAgain(message) | Receives(message) => {
             message_text(message, "", language)
         }
         Restarts(lost) => list(language, lost.iter().take(MAX_VALUES)),
@@ -141,7 +141,6 @@ pub fn describe_event(process: u32, event: &FlowEvent, language: Language) -> St
         | Sets(name, _)
         | Stores(name, _)
         | Discards(name, _)
-        | ReceivesLate(_, name)
         | Gets(name, _) => verbatim(name),
         _ => String::new(),
     };
@@ -176,11 +175,7 @@ pub fn describe_event(process: u32, event: &FlowEvent, language: Language) -> St
         Sends(_, to) => say!(language, "{p} sends {what} to p{to}", "{p} 向 p{to} 发送 {what}"),
         Gets(..) => say!(language, "{p} gets {name} = {what}", "{p} 得到参数 {name} = {what}"),
         ReceivesAgain(_) => say!(language, "{p} receives {what} again", "{p} 再次收到 {what}"),
-        ReceivesLate(..) => say!(
-            language,
-            "{p} receives {what} late, and changes {name}",
-            "{p} 收到迟到的 {what}，改写了 {name}"
-        ),
+        Receives(_) => say!(language, "{p} receives {what}", "{p} 收到 {what}"),
         StillWaits => {
             say!(language, "a handler of {p} waits forever", "{p} 的一个处理函数将一直等下去")
         }

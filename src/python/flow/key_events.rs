@@ -2,21 +2,21 @@
 
 use super::provenance::Part;
 use super::{FlowGraph, Node, NodeId, Role, Source, Witness};
+use crate::answered_kind;
 use crate::diagnostic::SourceLocation;
 use crate::library::Builtin;
 use crate::parse::Storage;
 use crate::process::Message;
 use crate::value::Value;
-use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Messages are added to an explanation until it has this many events.
 const WANTED_EVENTS: usize = 6;
 /// The number of messages by which a store is followed back.
 const MAX_HOPS: usize = 3;
-/// The maximum number of restarts, of duplicates, of late messages, and of the replies behind one
-/// store.
+/// The maximum number of restarts, of duplicates, and of the replies behind one store.
 const MAX_OF_A_KIND: usize = 3;
+const MAX_LAST_WRITES: usize = 4;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FlowEvent {
@@ -40,8 +40,7 @@ pub enum FlowEvent {
     Forges(Message),
     /// A duplicate of a message arrives.
     ReceivesAgain(Message),
-    /// A message arrives after one that was sent later, and changes the named variable.
-    ReceivesLate(Message, String),
+    Receives(Message),
     /// The process restarts, and loses the named variables.
     Restarts(Vec<String>),
     /// The run has ended, and a handler still waits at an `await`.
@@ -68,8 +67,15 @@ struct Trail<'a> {
 
 impl FlowGraph {
     /// Returns the history of the witnesses, in the order of steps. Without witnesses, it has the
-    /// messages that led to step `last`.
-    pub fn key_events(&self, witnesses: &[Witness], last: u32) -> Vec<KeyEvent> {
+    /// messages that led to step `last`. It includes the last write of each variable in `reads`,
+    /// and the `marked` steps.
+    pub fn key_events(
+        &self,
+        witnesses: &[Witness],
+        reads: &[Witness],
+        marked: &[u32],
+        last: u32,
+    ) -> Vec<KeyEvent> {
         let trails: Vec<_> = witnesses.iter().filter_map(|it| self.trail(it)).collect();
         let (nodes, stores): (Vec<_>, Vec<_>) =
             trails.iter().filter_map(|it| self.store(it)).unzip();
@@ -92,12 +98,15 @@ impl FlowGraph {
         if picks.is_empty() {
             all.extend(trails.iter().take(2).filter_map(|it| self.discard(it, witnesses)));
         }
-        // A flag only records the failure, so its own history does not lead to the cause.
-        if !trails.is_empty() && trails.iter().all(|it| matches!(it.value, Value::Bool(_))) {
-            all.extend(self.stale_reads());
-        }
         let wanted = if picks.is_empty() { WANTED_EVENTS } else { 0 };
         let mut all = distinct([all, picks, stores].concat());
+        let of_marks = marked.iter().filter_map(|step| self.event_of_step(*step));
+        for event in of_marks.chain(self.last_writes(reads)) {
+            if all.iter().all(|known| (known.step, known.line) != (event.step, event.line)) {
+                all.push(event);
+            }
+        }
+
         for sends in self.rounds_of_messages(&trails, &nodes, last) {
             let is_new = |it: &KeyEvent| {
                 all.iter().all(|known| (known.step, known.process) != (it.step, it.process))
@@ -110,9 +119,8 @@ impl FlowGraph {
                 .collect();
             all = distinct([all, added].concat());
         }
-        let mut late = self.late_deliveries();
-        late.retain(|new| all.iter().all(|known| (known.step, known.line) != (new.step, new.line)));
-        all.extend(late);
+
+        let mut all = distinct(all.into_iter().map(|it| self.named_after_its_line(it)).collect());
         all.sort_by_key(|it| (it.step, it.process));
         all
     }
@@ -170,81 +178,69 @@ impl FlowGraph {
         repeated.filter_map(event).take(MAX_OF_A_KIND).collect()
     }
 
-    /// Returns deliveries that were overtaken and then changed a variable. Those that overwrite the
-    /// effect of the overtaking message come first, and those that only add to a collection last.
-    fn late_deliveries(&self) -> Vec<KeyEvent> {
-        let sent = |step: u32| Some(self.nodes[self.received.get(&step)?.0].step);
-        let (mut newest, mut overtaken) = (BTreeMap::new(), BTreeSet::new());
-        for (&step, &(message, process, _)) in &self.received {
-            let newest = newest.entry(process).or_insert(None);
-            overtaken.extend((sent(step) < *newest).then_some(step));
-            // A process's message to itself overtakes others all the time.
-            if self.nodes[message].process != process {
-                *newest = sent(step).max(*newest);
-            }
-        }
-        let change = |(id, node): (NodeId, &Node)| {
-            let Role::Store(variable, old) = node.role else { return None };
-            if node.at.is_generated() {
-                return None;
-            }
-            let &(message, ..) = self.received.get(&node.step)?;
-            let old = Some(&self.nodes[old]).filter(|old| old.value != node.value)?;
-            let is_addition =
-                old.value.length().is_some() && node.value.length() > old.value.length();
-            let overwrites = !is_addition && sent(old.step) > sent(node.step);
-            if !overwrites && !overtaken.contains(&node.step) {
-                return None;
-            }
-            let event = FlowEvent::ReceivesLate(self.message(message)?, self.name(variable));
-            Some(((!overwrites, is_addition, Reverse(node.step)), self.event(id, event)))
+    /// Returns what a step has done last: a change of a variable, or else a send, or else nothing
+    /// but receive its message.
+    fn event_of_step(&self, step: u32) -> Option<KeyEvent> {
+        let sent = self.sent.iter().filter(|((sent, ..), _)| *sent == step);
+        let send = || sent.max_by_key(|(_, id)| **id).and_then(|(key, id)| self.send(*id, key.2));
+        let receipt = || {
+            let &(id, process, line) = self.received.get(&step)?;
+            Some(KeyEvent { step, process, line, event: FlowEvent::Receives(self.message(id)?) })
         };
-        let mut changes: Vec<_> = self.nodes.iter().enumerate().filter_map(change).collect();
-        changes.sort_by_key(|(rank, _)| *rank);
-        let mut steps = BTreeSet::new();
-        let events = changes.into_iter().map(|(_, event)| event);
-        events.filter(|event| steps.insert(event.step)).take(MAX_OF_A_KIND).collect()
+        self.last_change(step).or_else(send).or_else(receipt)
     }
 
-    /// Returns the reads and writes of the first lost update: two messages report the same version
-    /// of a variable, and then the receiver of each has it overwritten.
-    fn stale_reads(&self) -> Vec<KeyEvent> {
-        let lost_update = |second: NodeId| {
-            let Role::Store(variable, first) = self.nodes[second].role else { return None };
-            let Role::Store(_, version) = self.nodes[first].role else { return None };
-            if self.program.variables[variable].is_generated {
-                return None;
-            }
-
-            let mut reads = self.messages_with(version, first);
-            let mut events = Vec::new();
-            for write in [first, second] {
-                let Node { step, value, .. } = &self.nodes[write];
-                let writer = self.nodes[self.received.get(step)?.0].process;
-                let (read, _) = reads.remove(reads.iter().position(|(_, to)| *to == writer)?);
-                events.push(self.send(read, writer)?);
-                events.push(self.event(write, FlowEvent::Sets(self.name(variable), value.clone())));
-            }
-            Some(events)
-        };
-        (0..self.nodes.len()).find_map(lost_update).unwrap_or_default()
+    /// Returns the last write of a step that changes one of the author's variables.
+    fn last_change(&self, step: u32) -> Option<KeyEvent> {
+        let nodes = self.nodes.iter().enumerate().rev();
+        nodes.filter(|(_, node)| node.step == step).find_map(|(id, _)| self.change(id))
     }
 
-    /// Returns the messages before node `end` that were computed from one version of a variable,
-    /// each with its receiver.
-    fn messages_with(&self, version: NodeId, end: NodeId) -> Vec<(NodeId, u32)> {
-        if !self.spend((end - version + self.sent.len()) as u32) {
-            return Vec::new();
+    /// Describes a node that changes one of the author's variables. Of a dict it names one value.
+    fn change(&self, id: NodeId) -> Option<KeyEvent> {
+        let Role::Store(variable, old) = self.nodes[id].role else { return None };
+        let (old, new) = (&self.nodes[old].value, &self.nodes[id].value);
+        if self.program.variables[variable].is_generated || old == new {
+            return None;
         }
-        let mut derived = BTreeSet::from([version]);
-        for (id, node) in (version..).zip(&self.nodes[version..end]) {
-            let is_copy = matches!(node.source, Source::Copy(from) if derived.contains(&from));
-            if is_copy || node.operands.iter().any(|it| derived.contains(it)) {
-                derived.insert(id);
+
+        let name = self.name(variable);
+        let event = if let Some(added) = missing_entry(new, old) {
+            FlowEvent::Stores(name, added)
+        } else if let Some(removed) = missing_entry(old, new) {
+            FlowEvent::Discards(name, removed)
+        } else {
+            FlowEvent::Sets(name, new.clone())
+        };
+        Some(self.event(id, event))
+    }
+
+    /// Returns the last write of each variable that a property has read, the latest first.
+    fn last_writes(&self, reads: &[Witness]) -> Vec<KeyEvent> {
+        let mut writes = BTreeSet::new();
+        for read in reads {
+            let node = &self.nodes[read.part.node];
+            let (Role::Read(_), &Source::Copy(mut id)) = (&node.role, &node.source) else {
+                continue;
+            };
+            // A write of the same value changes nothing.
+            while let Role::Store(_, old) = self.nodes[id].role
+                && self.nodes[old].value == self.nodes[id].value
+            {
+                id = old;
             }
+            writes.insert(id);
         }
-        let sent = self.sent.iter().filter(|(_, id)| derived.contains(*id));
-        sent.map(|((_, _, to, _), id)| (*id, *to)).collect()
+        writes.into_iter().rev().filter_map(|id| self.change(id)).take(MAX_LAST_WRITES).collect()
+    }
+
+    /// Replaces a reply that a handler sends by running off its end with the change on that line.
+    fn named_after_its_line(&self, event: KeyEvent) -> KeyEvent {
+        let FlowEvent::Sends(reply, _) = &event.event else { return event };
+        if answered_kind(&reply.kind).is_none() || !reply.fields.is_empty() {
+            return event;
+        }
+        self.last_change(event.step).filter(|change| change.line == event.line).unwrap_or(event)
     }
 
     fn trail<'a>(&'a self, witness: &'a Witness) -> Option<Trail<'a>> {
@@ -312,8 +308,22 @@ impl FlowGraph {
             _ if self.is_literal(id) && self.is_sent_unnamed(&trail.chain[..position]) => {
                 self.first_send(trail)
             }
-            _ => Some(self.event(id, FlowEvent::Creates(value))),
+            _ => {
+                let creates = || self.event(id, FlowEvent::Creates(value));
+                Some(self.assignment(&trail.chain[..=position]).unwrap_or_else(creates))
+            }
         }
+    }
+
+    /// Returns the write of a variable by the line that creates its value. `copies` end with the
+    /// creation.
+    fn assignment(&self, copies: &[Part]) -> Option<KeyEvent> {
+        let creation = &self.nodes[copies.last()?.node];
+        let is_on_line = |it: &&Part| {
+            let node = &self.nodes[it.node];
+            it.path.is_empty() && (node.step, node.at.line) == (creation.step, creation.at.line)
+        };
+        copies.iter().rev().take_while(is_on_line).find_map(|it| self.change(it.node))
     }
 
     /// True if the program's text contains the value of a node, or names it as a constant.
@@ -460,6 +470,13 @@ impl FlowGraph {
         });
         events.take(MAX_OF_A_KIND).collect()
     }
+}
+
+/// Returns the value of the first entry of one dict that another dict lacks.
+fn missing_entry(dict: &Value, other: &Value) -> Option<Value> {
+    let (Value::Dict(entries), Value::Dict(others)) = (dict, other) else { return None };
+    let (_, value) = entries.iter().find(|entry| others.iter().all(|it| it != *entry))?;
+    Some(value.clone())
 }
 
 fn distinct(events: Vec<KeyEvent>) -> Vec<KeyEvent> {

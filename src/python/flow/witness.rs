@@ -69,6 +69,8 @@ pub struct Finding {
     pub line: u32,
     pub comparison: Option<Comparison>,
     pub witnesses: Vec<Witness>,
+    /// The variables of the witnesses' processes that the property has read.
+    pub reads: Vec<Witness>,
     /// True if the witnesses are the two sides of an equality that does not hold.
     pub is_conflict: bool,
 }
@@ -100,7 +102,22 @@ impl FlowGraph {
             finding.witnesses =
                 (first..list).filter_map(|id| self.witness(Part::whole(id))).collect();
         }
+        finding.reads = self.reads_after(list);
+        finding.reads.retain(|read| finding.witnesses.iter().any(|it| it.process == read.process));
         (!self.is_abandoned()).then_some(finding)
+    }
+
+    /// Returns the variables that a property has read from its input, the node `processes`.
+    fn reads_after(&self, processes: NodeId) -> Vec<Witness> {
+        let mut reads = BTreeSet::new();
+        for (id, node) in self.nodes.iter().enumerate().skip(processes + 1) {
+            if let Source::Child(owner, _) = node.source
+                && self.nodes[owner].value.is_process()
+            {
+                reads.extend(self.back_to_read(Part::whole(id)).last().map(|read| read.node));
+            }
+        }
+        reads.into_iter().filter_map(|id| self.witness(Part::whole(id))).collect()
     }
 
     /// Returns the versions of variables from which process `p` computed the values of its failed
@@ -166,6 +183,7 @@ impl FlowGraph {
             line: self.nodes[result].at.line,
             comparison: None,
             witnesses: Vec::new(),
+            reads: Vec::new(),
             is_conflict: false,
         };
         let (mut open, mut seen) = (vec![Part::whole(result)], BTreeSet::new());

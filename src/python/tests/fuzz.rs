@@ -90,13 +90,13 @@ fn assert_survives(source: &str) {
         for (_, subject) in Shown::ALL {
             let _ = process.shown(subject);
         }
-        graph.key_events(&graph.arguments_of("decide"), 1);
+        graph.key_events(&graph.arguments_of("decide"), &[], &[1], 1);
         let sizes: u32 = process.variables().iter().map(size).sum();
         assert!(sizes <= 3 * MAX_MEMORY, "{source}: {sizes}");
         for property in &program.properties {
             let view = process.view_with_faults(property, Faults::default());
             if let Some(finding) = graph.explain(property, &process, &[(0, view)]) {
-                graph.key_events(&finding.witnesses, 1);
+                graph.key_events(&finding.witnesses, &[], &[1], 1);
             }
             let _ = property_holds(
                 property,

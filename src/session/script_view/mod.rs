@@ -132,12 +132,13 @@ pub(crate) fn plan_script(run: &Run, language: Language) -> (ScriptView, Option<
     if let Some(step) = violated_at.filter(|_| violated_at == last_own) {
         view.length = step;
     }
+    let marked: Vec<u32> = scenario.figure.points.iter().map(|point| point.step).collect();
     let mut key_steps = Vec::new();
     if let Some(violation) = violation {
-        let (explained, steps) = explain_violation(violation, &mut machine, language);
+        let (explained, steps) = explain_violation(violation, &marked, &mut machine, language);
         (view.violation, key_steps) = (Some(explained), steps);
     } else if let Some(goal) = Failure::missed_goal(&machine, run)
-        && let Some((explained, steps)) = explain_missed_goal(goal, &mut machine, language)
+        && let Some((explained, steps)) = explain_missed_goal(goal, &marked, &mut machine, language)
     {
         (view.missed_goal, key_steps) = (Some(explained), steps);
     }

@@ -17,13 +17,14 @@ const MAX_WITNESS_STOPS: usize = 4;
 /// Describes the violation, and returns the steps that show it.
 pub(super) fn explain_violation(
     failure: Failure,
+    marked: &[u32],
     machine: &mut TimeMachine<AnyProtocol>,
     language: Language,
 ) -> (ViolationView, Vec<Stop>) {
     let step = failure.step;
     let earlier =
-        failure.forerunner(machine).and_then(|first| find_cause(first, machine, language));
-    let cause = earlier.or_else(|| find_cause(failure, machine, language));
+        failure.forerunner(machine).and_then(|first| find_cause(first, marked, machine, language));
+    let cause = earlier.or_else(|| find_cause(failure, marked, machine, language));
 
     machine.seek(step);
     let machine = &*machine;
@@ -57,10 +58,11 @@ pub(super) fn explain_violation(
 /// Describes a liveness property that is false when the run ends, and returns its key steps.
 pub(super) fn explain_missed_goal(
     failure: Failure,
+    marked: &[u32],
     machine: &mut TimeMachine<AnyProtocol>,
     language: Language,
 ) -> Option<(ViolationView, Vec<Stop>)> {
-    let cause = find_cause(failure, machine, language)?;
+    let cause = find_cause(failure, marked, machine, language)?;
     let property = machine.properties(language).swap_remove(failure.property);
     let view = ViolationView {
         step: failure.step,
@@ -77,6 +79,7 @@ pub(super) fn explain_missed_goal(
 /// Asks the protocol for the cause, if it promises the property.
 fn find_cause(
     failure: Failure,
+    marked: &[u32],
     machine: &mut TimeMachine<AnyProtocol>,
     language: Language,
 ) -> Option<Cause> {
@@ -85,7 +88,9 @@ fn find_cause(
     if !machine.state().promises(name) {
         return None;
     }
-    machine.protocol().find_cause(&|| trace(machine, name, &states), language)
+    let marked = || marked.iter().copied().filter(|step| *step <= failure.step).collect();
+    let collect = || Trace { marked: marked(), ..trace(machine, name, &states) };
+    machine.protocol().find_cause(&collect, language)
 }
 
 /// Names two correct processes that have decided differently, if the protocol decides one value.
@@ -143,6 +148,7 @@ fn trace<'a>(
         outputs: Vec::new(),
         states: states.iter().map(|(step, p, state)| (*step, *p, state)).collect(),
         restarts: Restarts::default(),
+        marked: Vec::new(),
         steps: (0..=machine.step()).flat_map(|step| log.reactions(step)).collect(),
     };
     for step in 0..=machine.step() {
