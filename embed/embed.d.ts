@@ -233,6 +233,7 @@ export type Answer =
   | { searched: RoundResult }
   | { planned: SearchPlan }
   | { refined: ShownFinding }
+  | { cause: CheckedCause | null }
   | { graph: GraphView }
   | { matrix: MessageMatrix }
   | { sideBySide: Array<SideBySideRun> }
@@ -363,6 +364,8 @@ export interface BranchView {
   /** True for the branch that is shown. */
   current: boolean;
 }
+
+export type CauseKind = "order" | "crash" | "duplicate" | "lie" | "loss";
 
 /** The appearance of a cell. */
 export type CellForm = "plain" | "check" | "badge" | "ringed" | "tentative" | "final";
@@ -521,11 +524,33 @@ export interface ChartView {
 
 export type CheckResult = "pending" | "error" | "counterexample" | "proved" | "notProved" | "noProperty" | "shown";
 
+/**
+ * An order of two events, or a fault, without which a failing run keeps its property. It says
+ * nothing about other runs.
+ */
+export interface CheckedCause {
+  kind: CauseKind;
+  /** The step of the fault, or the two steps in their order. A message that never arrives has none. */
+  steps: Array<number>;
+  /** The cause in sentences, with code between backticks. */
+  text: string;
+  /** The words that a picture writes at the steps. */
+  marks: Array<StepNote>;
+  /** The question that the safe run answers: `What if “ack” comes first?` */
+  question: string;
+  /** The link of the safe run, at its last step. */
+  link: string;
+  /** The number of steps that the two runs share. */
+  fork: number;
+}
+
 export interface CheckedFigure {
   title: string;
   /** The link that opens the figure, with the results of its fixes. */
   link: string;
   files: FigureFiles;
+  /** The cause of the run's failure, with code between backticks. */
+  cause: string | null;
   /** The original run, and then those of its what-ifs. */
   tracks: Array<CheckedTrack>;
 }
@@ -541,6 +566,8 @@ export interface CheckedStep {
 export interface CheckedTrack {
   /** The setting that a fix changes, or else the what-if's number. The original has none. */
   key: string | null;
+  /** True for the what-if that lacks the cause of the failure. The text has no lines for it. */
+  is_safe_run: boolean;
   /** The link at the last step. */
   link: string;
   /** The number of the first of the `steps`. */
@@ -623,6 +650,7 @@ export type Command =
   | { assume: { assumed: SearchAssumptions } }
   | "planSearch"
   | { refine: { finding: Counterexample } }
+  | { findCause: { step: number } }
   | { fork: { link: string } }
   | {
       graph: {
@@ -3752,8 +3780,10 @@ export interface TextCheck {
   errors: Array<DiagnosticView>;
   warnings: Array<DiagnosticView>;
   figure: CheckedFigure | null;
-  /** True if `checkFurther` has a stage to run: the search, or that of a fix. */
+  /** True if `checkFurther` has a stage to run: the search, the experiment, or the search of a fix. */
   has_more: boolean;
+  /** True if a fix is still to be searched. */
+  judges_fixes: boolean;
   /** True if the search has found no failure, and a longer one would try nothing new. */
   is_exhausted: boolean;
 }

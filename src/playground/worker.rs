@@ -206,6 +206,12 @@ impl Worker {
             Command::Refine { finding } => {
                 self.query(|run| Answer::Refined(Box::new(run.driver().refine(*finding, language))))
             }
+            Command::FindCause { step } => {
+                let mut run =
+                    crate::open(&self.link()?).map_err(|error| error.explain(language))?;
+                run.seek(step);
+                Ok(Answer::Cause(run.driver().find_causes(1, language).pop().map(Box::new)))
+            }
             Command::Search { target, round } => {
                 let searched = self.run()?.search(target, round, language);
                 let searched = searched.map(|searched| Answer::Searched(Box::new(searched)));
@@ -369,6 +375,7 @@ impl Worker {
             | Command::Graph { .. }
             | Command::Search { .. }
             | Command::PlanSearch
+            | Command::FindCause { .. }
             | Command::Refine { .. }
             | Command::Draw { .. }
             | Command::Export { .. }

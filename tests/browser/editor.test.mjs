@@ -14,7 +14,7 @@ const DIAGRAM = "sequenceDiagram\n  App->>Primary: write\n  App->>Primary: read\
 
 const press = (page, name) => page.getByRole("button", { name, exact: typeof name === "string" }).click();
 const has = (page, end) => until(async () => (await editorText(page)).endsWith(end), `the text to end in ${end}`);
-const marks = (page) => page.locator(".what-if svg").evaluateAll((all) => all.map((it) => it.ariaLabel));
+const marks = (page) => page.locator(":not(.others) > .what-if svg").evaluateAll((all) => all.map((it) => it.ariaLabel));
 const drafts = (page) => page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith("bivalent.draft.")).map((key) => localStorage[key]));
 
 async function editor(t, { address = "?algorithm=own", fresh = false, ...options } = {}) {

@@ -31,7 +31,7 @@ test("a fix shows its result and its code, keeps its mark, and leads back to the
   const page = await open(player, { viewport: { width: 700, height: 640 }, reducedMotion: "reduce" });
   const press = (name) => page.getByRole("button", { name }).click();
   const shown = (cell) => page.locator(`.${cell} > .shown`).innerText();
-  const marks = () => page.locator(".what-if").evaluateAll((all) => all.map((it) => it.querySelector("svg")?.ariaLabel ?? null));
+  const marks = () => page.locator(":not(.others) > .what-if").evaluateAll((all) => all.map((it) => it.querySelector("svg")?.ariaLabel ?? null));
 
   await page.getByRole("heading", { name: "Which fix works?" }).waitFor();
   assert.match(await shown("verdicts"), /^Violated: The cache agrees with the database$/);

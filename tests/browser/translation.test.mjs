@@ -89,7 +89,7 @@ const PATHS = {
   "an embed": [`?embed=1${RAFT}`, ".card-play", [seek(33), seek(103), seek(60)]],
   "the workbench": [`?tab=play${RAFT}`, "[data-process]", [seek(33), click('[data-process="1"] .body-of'), escape, seek(103)]],
   "a lesson": ["?lesson=paxos", ".lesson-beat h1", [playPart, nextPart, idle]],
-  "the editor": ["?algorithm=own", ".figure-preview .picture", [(page) => type(page, "def (").then(() => says(page, "rror")), (page) => type(page, TABLE).then(() => says(page, "Paxos"))]],
+  "the editor": ["?algorithm=own", ".editor-cause code", [(page) => type(page, "def (").then(() => says(page, "rror")), (page) => type(page, TABLE).then(() => says(page, "Paxos"))]],
 };
 
 /** Does each action on all pages, and waits until their texts agree. All but the first are translated before each action. */

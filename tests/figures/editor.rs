@@ -1,6 +1,6 @@
 //! Tests bare programs, and the check that the editor runs on its text.
 
-use bivalent::export::{fix_verdicts, resolve_block};
+use bivalent::export::{Film, fix_verdicts, resolve_block};
 use bivalent::protocols::cases::{CASES, Case};
 use bivalent::session::{open, restore};
 use bivalent::wire::link::block::fenced;
@@ -107,10 +107,44 @@ fn first_example_has_a_counterexample_and_one_fix_that_works() {
     assert!(all[0].figure.is_none(), "errors come before the search");
     assert_ne!(verdicts(&all[1])[1], VerdictStatus::Holds, "a replay proves nothing");
 
-    let [original, _, atomic] = &figure(last).tracks[..] else { panic!("three runs") };
+    let [original, _, atomic, _] = &figure(last).tracks[..] else { panic!("four runs") };
     assert_eq!(original.steps.last().and_then(|step| step.lines), Some((23, 27)));
     assert_eq!(atomic.key.as_deref(), Some("atomic"));
     assert!(atomic.marked.contains(&24), "{:?}", atomic.marked);
+}
+
+#[test]
+fn cause_follows_the_verdict_with_its_marks_and_its_safe_run() {
+    let program = SEATS.replace("# fix:", "#");
+    let [_, verdict, explained] = &stages(&program, English)[..] else { panic!("three stages") };
+    assert_eq!(verdict.result, CheckResult::Counterexample);
+    assert_eq!(figure(verdict).cause, None);
+
+    let about = Figure::of_link(&figure(explained).link).about.expect("a cause");
+    assert_eq!(figure(explained).cause.as_ref().map(|it| it.replace('`', "")), Some(about.clone()));
+    assert!(about.contains("With these two swapped, this run keeps the property."), "{about}");
+    for mark in ["race: first", "race: second"] {
+        assert!(poster(explained, 0).contains(&format!(">{mark}<")), "{mark}");
+    }
+
+    let safe = &figure(explained).tracks[1];
+    let mut run = open(&safe.link).expect("a valid link");
+    run.seek(100);
+    assert!(safe.is_safe_run && run.failed_property(VerdictStatus::Violated).is_none());
+
+    let comparison = &figure(explained).files.comparisons[0].link;
+    let film = Film::record(comparison, English).expect("a comparison");
+    assert!(film.description.contains("The counterexample"), "{}", film.description);
+}
+
+#[test]
+fn cause_replaces_nothing_that_an_author_has_written() {
+    let program = SEATS.replace("# fix:", "#");
+    let header = "run: counterexample\nabout: Mine\n1: My caption\npoint at 1: My note\nprogram:\n";
+    let shown = Figure::of_link(&published(&format!("{header}{program}"), English));
+    assert_eq!(shown.about.as_deref(), Some("Mine"));
+    let texts = shown.captions.iter().chain(&shown.points).map(|it| it.text.as_str());
+    assert_eq!(texts.collect::<Vec<_>>(), ["My caption", "My note"]);
 }
 
 #[test]

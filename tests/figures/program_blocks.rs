@@ -92,7 +92,7 @@ fn fixes_are_judged() {
     let fixes = "what if: Charge less\n  PRICE: 4\nwhat if: Use keys\n  keys: on\n  end: Once.";
     let found = link(&format!("retry.py\nrun: counterexample\n{fixes}"));
     let what_ifs = Figure::of_link(&found).what_ifs.expect("two what-ifs");
-    let results = what_ifs.iter().map(|it| it.check().expect("a judgement").result);
+    let results = what_ifs.iter().filter_map(|it| Some(it.check()?.result));
     let outcomes: Vec<_> = results.map(|it| (it.fails(), it.is_proved())).collect();
     assert_eq!(outcomes, [(true, false), (false, true)]);
 }

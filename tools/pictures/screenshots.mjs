@@ -97,6 +97,7 @@ async function task(page, save) {
 async function editor(page, save) {
   await page.setViewportSize({ width: 1280, height: 820 });
   await page.locator(".figure-preview .what-if.holds").waitFor();
+  await page.locator(".editor-cause").waitFor();
   await save("editor");
 }
 

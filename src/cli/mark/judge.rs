@@ -150,6 +150,11 @@ fn grade_run(
         (!attempt.solved).then(|| limit.unwrap_or_else(|| NOT_MET.say(language).to_owned()));
     let bounds = attempt.bounds.map(|it| it.description);
     let warning = opened.facts(language).warning().map(str::to_owned);
+    let cause = attempt.failure.as_ref().and_then(|it| describe_cause(&it.link, language));
+    let refused = attempt.refused.map(|why| match cause {
+        Some(cause) => join_sentences(&[&why, &cause], language),
+        None => why,
+    });
 
     Ok(GradedSubmission {
         result: if attempt.solved { Grade::Solved } else { Grade::NotSolved },
@@ -160,10 +165,16 @@ fn grade_run(
             Some(_) => program(way).unwrap_or_default().into(),
             None => format!("{} {:?}", parsed.settings, parsed.acts).into(),
         },
-        why: attempt.refused.or(unmet).or(bounds).or(warning),
+        why: refused.or(unmet).or(bounds).or(warning),
         failing_run: attempt.failure.map(|it| seal(&it.link)),
         ..GradedSubmission::default()
     })
+}
+
+/// Returns the cause of the failure in the run that refutes a program.
+fn describe_cause(link: &str, language: Language) -> Option<String> {
+    let run = bivalent_playground::open_at_link_step(Link::read(link).ok()?).ok()?;
+    Some(run.driver().find_causes(1, language).pop()?.text)
 }
 
 /// Returns the source of the user-defined protocol in a scenario URL, without comments.

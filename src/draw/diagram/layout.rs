@@ -92,12 +92,17 @@ impl LayoutCache {
         let cited = cited.iter().filter_map(|step| events.get(step));
         let timeouts: Vec<_> = cited.filter(|event| event.kind == EventKind::Timer).collect();
 
+        // A note may say that a process acts before a message reaches it.
+        let noted = view.script.points.iter().filter_map(|note| events.get(&note.step)?.process);
+        let noted: Vec<u32> = noted.collect();
+
         self.in_transit.retain(|index| {
             let MessageView { id, from, to, held, sent_step, .. } = &view.messages[*index];
             let is_needed = match &view.value_bands {
                 Some(bands) => {
                     let label = bands.message(id, *sent_step);
-                    *sent_step < view.step && label.is_some_and(|it| it.is_relevant)
+                    let is_relevant = label.is_some_and(|it| it.is_relevant);
+                    *sent_step < view.step && is_relevant || noted.contains(to)
                 }
                 None if !view.undelivered.contains(id) => true,
                 // A process times out because its request or the reply is still on its way.

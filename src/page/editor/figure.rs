@@ -1,6 +1,7 @@
 //! The figure: the light player itself, which `www/preview.js` runs in a shadow root.
 
 use super::check::Check;
+use crate::components::with_code;
 use crate::context::use_page_context;
 use crate::platform::boot;
 use crate::platform::theme::Theme;
@@ -77,8 +78,10 @@ pub fn FigurePane(FigurePaneProps { check, fix, theme, onmove }: &FigurePaneProp
     let is_stale = check.current_figure().is_none();
     let is_dark = use_resolved_theme(*theme) == ColourTheme::Dark;
     let class = classes!("figure-preview", is_stale.then_some("stale"), is_dark.then_some("dark"));
+    let cause = check.figure.as_ref().and_then(|figure| figure.cause.as_deref());
     html! {
         <section class="editor-figure" aria-label={FIGURE.say(language)} aria-busy={is_stale.to_string()}>
+            <p class={classes!("editor-cause", is_stale.then_some("stale"))}>{ cause.map(with_code) }</p>
             <div {class} inert={is_stale} {onchange} />
         </section>
     }

@@ -27,7 +27,9 @@ pub fn start(session: &SessionHandle, figure: &CheckedFigure, position: Position
     let step = if position.track == 0 && position.step < last { position.step } else { first };
     let original = figure.tracks[0].link.clone();
     let is_own = insertions::has_what_ifs(&session.state().editor.text);
-    let inherited = figure.files.what_ifs.iter().filter(|_| !is_own).map(|it| it.what_if.clone());
+    let offered = figure.files.what_ifs.iter().zip(&figure.tracks[1..]);
+    let inherited = offered.filter(|(_, track)| !is_own && !track.is_safe_run);
+    let inherited = inherited.map(|(it, _)| it.what_if.clone());
 
     session.open_in_workbench(&original);
     // A history has no steps, and refuses this.

@@ -95,11 +95,14 @@ fn status(page: &PageContext, check: &Check, checker: &Rc<Checker>) -> Status {
     let old_figure = if has_old_figure { say(OLD_FIGURE) } else { String::new() };
     let answered = check.answer.as_deref().map(|answer| of_answer(session, answer, language));
     let answered = answered.unwrap_or_default();
+    let judges_fixes = check.answer.as_ref().is_some_and(|answer| answer.judges_fixes);
     let checker = checker.clone();
 
     match check.phase {
         Phase::Done if has_old_figure => Status { detail: old_figure, ..answered },
         Phase::Waiting | Phase::Done => answered,
+        // Only the cause is missing, and the verdict does not depend on it.
+        Phase::Searching | Phase::Stopped if has_figure && !judges_fixes => answered,
         Phase::Loading => Status { class: "busy", headline: say(LOADING), ..Status::default() },
         Phase::Unavailable => Status {
             class: "violated",

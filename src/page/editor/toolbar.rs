@@ -140,8 +140,9 @@ fn add_caption(page: &PageContext, props: &ToolbarProps) -> Option<Callback<Mous
         let insert = move |_: &str| directives::insert(&text, Some(line), "@caption", language);
         return Some(inserting(&page.session, insert));
     }
-    // The what-ifs of a built-in scenario have no lines.
-    if position.track > 0 && !insertions::has_what_ifs(&text) {
+    // The what-ifs of a built-in scenario have no lines, and neither has the safe run.
+    let is_safe_run = position.track_of(figure).is_safe_run;
+    if is_safe_run || position.track > 0 && !insertions::has_what_ifs(&text) {
         return None;
     }
 
@@ -152,8 +153,10 @@ fn add_caption(page: &PageContext, props: &ToolbarProps) -> Option<Callback<Mous
 }
 
 fn record_what_if(session: &SessionHandle, props: &ToolbarProps) -> Option<Callback<MouseEvent>> {
-    let figure =
-        props.check.current_figure().filter(|it| it.files.what_ifs.len() < MAX_WHAT_IFS)?;
+    let figure = props.check.current_figure()?;
+    if figure.tracks[1..].iter().filter(|track| !track.is_safe_run).count() >= MAX_WHAT_IFS {
+        return None;
+    }
     let (session, figure, position) = (session.clone(), figure.clone(), props.position);
     Some(Callback::from(move |_| recording::start(&session, &figure, position)))
 }

@@ -1,5 +1,6 @@
 //! The result of the search for counterexamples, and the Play tab of a run.
 
+mod cause;
 mod details;
 mod limits;
 mod notes;

@@ -1,5 +1,6 @@
 //! The summary of a run in the side panel: its title or the cause of its violation, its stops, and the search.
 
+use super::cause::Cause;
 use super::details::nontermination_button;
 use super::notes::{assumption_notes, liveness_replays};
 use super::result::SearchResult;
@@ -61,6 +62,9 @@ pub fn RunSummary(RunSummaryProps { state, view }: &RunSummaryProps) -> Html {
     };
     let (title, about) = cause.unwrap_or((&verdict, &about));
     let is_searching = state.search.is_some() && found.is_none();
+    let is_reached = |step: u32| !is_searching && (found.is_some() || step <= view.step);
+    let of_program = script.failure().filter(|it| view.program.is_some() && is_reached(it.step));
+    let branch = view.branches.iter().find(|branch| branch.current).map(|branch| branch.id);
     html! {
         <div class="play-tab">
             if let Some(search) = &state.search {
@@ -78,6 +82,9 @@ pub fn RunSummary(RunSummaryProps { state, view }: &RunSummaryProps) -> Html {
                         <div class="replays">{ outcome_button(&page.session, view, outcome) }</div>
                     }
                 </div>
+            }
+            if let Some(failure) = of_program {
+                <Cause {branch} step={failure.step} flow={failure.data_flow.clone()} />
             }
             if let Some(value) = &script.allow_restarts { { restart_offer(page, value) } }
             if !script.stops.is_empty() && !is_searching && found.is_none_or(|it| !it.is_liveness) {

@@ -1,11 +1,13 @@
 //! The ready-made comparisons, which *Share* offers and lessons show.
 //!
 //! Each is a block in `comparisons/`, whose texts have the form `English | 中文`. A run without one
-//! of its rules is also compared with the same run that has the rule.
+//! of its rules is also compared with the same run that has the rule, and a program's failing run
+//! with the one that lacks its cause.
 
 use crate::export::{Extent, Film, block_link, outgoing_link};
-use crate::what_if::failure;
+use crate::what_if::{ShownCause, failure};
 use crate::{Link, open_at_link_step};
+use bivalent_protocols::python::is_user_program;
 use bivalent_session::story;
 use bivalent_wire::link::block::{Block, starts_program};
 use bivalent_wire::link::figure::{Figure, MAX_CAPTION_CHARS, OfferedComparison};
@@ -96,7 +98,9 @@ pub fn offered_comparisons(link: &str, language: Language) -> Vec<OfferedCompari
         let title = comparison.title.say(language).to_owned();
         Some(OfferedComparison { title, link: comparison.link(language)? })
     });
-    let own = [with_what_ifs(link, language), with_and_without_rule(link, language)];
+    let contrast =
+        with_and_without_rule(link, language).or_else(|| with_and_without_cause(link, language));
+    let own = [with_what_ifs(link, language), contrast];
     own.into_iter().flatten().chain(ready_made).collect()
 }
 
@@ -111,6 +115,14 @@ fn with_what_ifs(link: &str, language: Language) -> Option<OfferedComparison> {
 
     let title = say!(language, "With its what-ifs", "与假设情形对比");
     Some(OfferedComparison { title, link: block.link() })
+}
+
+fn with_and_without_cause(link: &str, language: Language) -> Option<OfferedComparison> {
+    let link = Link::read(link).ok().filter(|link| is_user_program(&link.scenario))?;
+    let mut run = open_at_link_step(link).ok()?;
+    let end = run.shared_end();
+    run.seek(end);
+    Some(ShownCause::of(&run, language)?.comparison(language))
 }
 
 /// Compares a run that fails without a rule with its replay under that rule, if that does not fail.

@@ -172,7 +172,7 @@ pub(crate) fn edited_trace(text: &str) -> Result<(String, Option<Vec<TracePart>>
 }
 
 /// Cuts a text to `most` characters, and marks the cut.
-fn shortened(text: &str, most: usize) -> String {
+pub(crate) fn shortened(text: &str, most: usize) -> String {
     text.char_indices()
         .nth(most)
         .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))

@@ -2,12 +2,14 @@
 //!
 //! All work is done on copies, so the open document does not change.
 
+mod cause;
 pub(crate) mod failure;
 mod fix;
 mod invite;
 mod record;
 mod wording;
 
+pub(crate) use cause::ShownCause;
 pub(crate) use fix::{
     Effort, FailureSearch, FixError, OnProgress, SearchEnd, at_start, judge, judge_all,
     search_for_failure, with_what_ifs,

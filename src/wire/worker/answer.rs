@@ -58,6 +58,8 @@ pub enum Answer {
     Planned(Box<SearchPlan>),
     /// A counterexample that is ready to be shown.
     Refined(Box<ShownFinding>),
+    /// The cause of a program's failure; null if no experiment has found one.
+    Cause(Option<Box<crate::CheckedCause>>),
     /// The graph of configurations, with the valencies found so far.
     Graph(Box<GraphView>),
     /// Message counts by sender and receiver.

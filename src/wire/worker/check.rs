@@ -26,8 +26,11 @@ pub struct TextCheck {
     pub errors: Vec<DiagnosticView>,
     pub warnings: Vec<DiagnosticView>,
     pub figure: Option<CheckedFigure>,
-    /// True if `checkFurther` has a stage to run: the search, or that of a fix.
+    /// True if `checkFurther` has a stage to run: the search, the experiment, or the search of a fix.
     pub has_more: bool,
+    /// True if a fix is still to be searched.
+    #[serde(default)]
+    pub judges_fixes: bool,
     /// True if the search has found no failure, and a longer one would try nothing new.
     #[serde(default)]
     pub is_exhausted: bool,
@@ -57,6 +60,9 @@ pub struct CheckedFigure {
     /// The link that opens the figure, with the results of its fixes.
     pub link: String,
     pub files: FigureFiles,
+    /// The cause of the run's failure, with code between backticks.
+    #[serde(default)]
+    pub cause: Option<String>,
     /// The original run, and then those of its what-ifs.
     pub tracks: Vec<CheckedTrack>,
 }
@@ -67,6 +73,9 @@ pub struct CheckedFigure {
 pub struct CheckedTrack {
     /// The setting that a fix changes, or else the what-if's number. The original has none.
     pub key: Option<String>,
+    /// True for the what-if that lacks the cause of the failure. The text has no lines for it.
+    #[serde(default)]
+    pub is_safe_run: bool,
     /// The link at the last step.
     pub link: String,
     /// The number of the first of the `steps`.

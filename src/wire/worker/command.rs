@@ -71,6 +71,8 @@ pub enum Command {
     /// Continues a counterexample from the current step until a main property fails, and finds its
     /// cause. The run is unchanged.
     Refine { finding: Box<Counterexample> },
+    /// Returns the cause of a program's failure at a step. The run is unchanged.
+    FindCause { step: u32 },
     /// Opens another run of the same protocol as a new branch, so that `undo` returns from it.
     Fork { link: String },
     /// Returns the graph of configurations at the current step. Its searches continue with each
@@ -307,6 +309,7 @@ impl Command {
                 | Self::Assume { .. }
                 | Self::PlanSearch
                 | Self::Refine { .. }
+                | Self::FindCause { .. }
                 | Self::Graph { .. }
                 | Self::Judge { .. }
                 | Self::GradeTask { .. }

@@ -333,7 +333,9 @@ impl TextRoom {
             20 * self.lines(&answer, 0.0) + 18 * (self.lines(detail.trim(), 0.0) + 1)
         };
         let results = film.what_ifs.iter().filter_map(|(what_if, _)| what_if.fix.as_ref());
-        let rows = if self.is_narrow { film.what_ifs.len() as u32 } else { 1 };
+        let has_others = film.what_ifs.iter().any(|(what_if, _)| what_if.fix.is_none());
+        let rows =
+            if self.is_narrow { film.what_ifs.len() as u32 } else { 1 + u32::from(has_others) };
         results.map(result).max().map_or(0, |result| 58 + 50 * rows + result)
     }
 }

@@ -99,11 +99,13 @@ function createPlayer(main, figure, tell) {
   const back = html("button", { class: "back" }, [icon(BACK_ICON), html("span", {}, [BACK])]);
   const choices = tracks.map(({ title, fix }, index) => (index ? html("button", { class: "what-if" }, [fix ? "" : icon(FORK_ICON), title]) : back));
   const hasFixes = tracks.some(({ fix }) => fix);
-  const buttons = html("div", { class: "what-ifs" }, [...choices.slice(1), ...(tracks.length > 1 && !hasFixes ? [back] : [])]);
+  // Below "Which fix works?", any other what-if would look like a fix.
+  const others = hasFixes ? choices.filter((_, index) => index > 0 && !tracks[index].fix) : [];
+  const buttons = html("div", { class: "what-ifs" }, [...choices.slice(1).filter((it) => !others.includes(it)), ...(tracks.length > 1 && !hasFixes ? [back] : [])]);
   const resultOf = tracks.map(({ fix }) => (fix ? result(fix) : undefined));
   const results = html("div", { class: "results", "aria-live": "polite" }, resultOf.filter((it) => it !== undefined));
   const question = tracks.some(({ fix }) => fix?.has_failure) ? html("h2", {}, [WHICH_FIX]) : "";
-  const whatIfs = hasFixes ? html("div", { class: "fixes" }, [question, buttons, results]) : buttons;
+  const whatIfs = hasFixes ? html("div", { class: "fixes" }, [html("div", { class: "what-ifs others" }, others), question, buttons, results]) : buttons;
   const code = html("div", { class: "code", role: "group", "aria-label": CODE, tabindex: "0", translate: "no" });
   const tabs = [RUN, CODE].map((label) => html("button", {}, [label]));
   const playButton = html("button", { class: "play" });

@@ -63,6 +63,9 @@ pub fn resolve_block(
 ) -> Result<ResolvedBlock, BlockError> {
     let mut resolver = Resolver::new(text, language, read_file)?;
     let finding = resolver.find_run(&|_| {})?;
+    if let Some(run) = resolver.failing_run() {
+        resolver.add_cause(&run, &finding);
+    }
     let link = judge_all(&resolver.block.link(), language).map_err(|it| resolver.locate_fix(it))?;
 
     resolver.add_warnings_of_fixes(&Figure::of_link(&link).what_ifs.unwrap_or_default());

@@ -6,7 +6,9 @@ use super::source::Source;
 use crate::notation::shortened;
 use crate::parts::HISTORIES;
 use crate::session::packed_program;
-use crate::what_if::{FailureSearch, FixError, OnProgress, SearchEnd, failure, search_for_failure};
+use crate::what_if::{
+    FailureSearch, FixError, OnProgress, SearchEnd, ShownCause, failure, search_for_failure,
+};
 use crate::{Document, LinkError, OpenError, Session};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{ScenarioError, SettingError};
@@ -19,7 +21,7 @@ use bivalent_wire::link::block::{
 };
 use bivalent_wire::link::figure::{MAX_CAPTION_CHARS, MAX_ENTRIES};
 use bivalent_wire::link::fragment::{LinkEncoding, LinkFragment};
-use bivalent_wire::link::what_if::{JudgedFix, WhatIf};
+use bivalent_wire::link::what_if::{JudgedFix, MAX_WHAT_IFS, WhatIf};
 use bivalent_wire::property::NO_ERRORS;
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{DiagnosticView, HistoryView, RunWarning, StepNote, StuckCause, phrase};
@@ -183,6 +185,31 @@ impl Resolver {
                 Err(error(message))
             }
         }
+    }
+
+    /// Returns the figure's run at its last step, if that is a program's failure.
+    pub fn failing_run(&self) -> Option<Box<Session>> {
+        // Every what-if of a comparison is a panel, and its author has chosen them.
+        if self.program.is_none() || self.block.figure.comparison.is_some() {
+            return None;
+        }
+        let run = open_at_end(&mut self.block.clone(), self.language).ok()?;
+        let fails = failure::violated(&run).is_some() || !failure::missed_goals(&run).is_empty();
+        fails.then_some(run)
+    }
+
+    /// Adds the cause of the failure of `run` to the figure, if an experiment finds one.
+    pub fn add_cause(&mut self, run: &Session, finding: &Finding) -> Option<ShownCause> {
+        let cause = ShownCause::of(run, self.figure_language)?;
+        let figure = &mut self.block.figure;
+        cause.add_to(figure);
+
+        // The author of a written run has chosen its what-ifs too.
+        if matches!(finding, Finding::Failure) {
+            let what_ifs = figure.what_ifs.get_or_insert_default();
+            what_ifs.extend((what_ifs.len() < MAX_WHAT_IFS).then(|| cause.safe_run.clone()));
+        }
+        Some(cause)
     }
 
     /// Sets aside the lines that an edit of the program has outdated.

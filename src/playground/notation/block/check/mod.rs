@@ -1,5 +1,6 @@
 //! Checks the editor's text in stages, so that each result can be shown as soon as it is known: the
-//! errors, then the figure, then the verdict on each fix that needs a search.
+//! errors, then the figure, then the cause of its failure, then the verdict on each fix that needs a
+//! search.
 
 mod status;
 mod tracks;
@@ -7,9 +8,10 @@ mod tracks;
 use super::convert::to_block;
 use super::resolver::{Finding, Resolver};
 use super::{block_diagnostics, locate_figure_error, locate_figure_warning, without_files};
+use crate::Session;
 use crate::export::{FigureSource, Film, figure_warnings};
 use crate::session::packed_program;
-use crate::what_if::{Effort, FixError, OnProgress, judge, with_what_ifs};
+use crate::what_if::{Effort, FixError, OnProgress, ShownCause, judge, with_what_ifs};
 use bivalent_wire::link::block::BlockError;
 use bivalent_wire::link::figure::Figure;
 use bivalent_wire::link::fragment::{unpack, unseal};
@@ -25,6 +27,9 @@ pub struct TextChecker {
     compiled: TextCheck,
     /// The origin of the run, once it has been found.
     finding: Option<Finding>,
+    /// The failing run, until its cause has been sought.
+    unexplained: Option<Box<Session>>,
+    cause: Option<ShownCause>,
     /// The what-ifs, with the results so far.
     judged: Vec<WhatIf>,
     /// The indices of the fixes that have only been replayed, last first.
@@ -69,6 +74,8 @@ impl TextChecker {
             resolver,
             compiled: compiled.clone(),
             finding: None,
+            unexplained: None,
+            cause: None,
             judged: Vec::new(),
             unsearched: Vec::new(),
         };
@@ -79,6 +86,9 @@ impl TextChecker {
     pub fn advance(&mut self, on_progress: OnProgress<'_>) -> TextCheck {
         let stage = if self.finding.is_none() {
             self.find_run(on_progress)
+        } else if let Some(run) = self.unexplained.take() {
+            self.find_cause(&run);
+            Ok(())
         } else {
             self.search_next_fix(on_progress)
         };
@@ -102,7 +112,16 @@ impl TextChecker {
             }
             self.judged.push(replayed);
         }
+        self.unexplained = self.resolver.failing_run();
         Ok(())
+    }
+
+    fn find_cause(&mut self, run: &Session) {
+        let Some(finding) = &self.finding else { return };
+        self.cause = self.resolver.add_cause(run, finding);
+
+        let what_ifs = self.resolver.block.figure.what_ifs.iter().flatten();
+        self.judged.extend(what_ifs.skip(self.judged.len()).cloned());
     }
 
     fn search_next_fix(&mut self, on_progress: OnProgress<'_>) -> Result<(), BlockError> {
@@ -137,9 +156,13 @@ impl TextChecker {
         let film = Film::record_judged(figure, resolver.figure_language)
             .map_err(|error| source.locate(locate_figure_error(block, lines, &error, language)))?;
         let theme = block.theme_or(ColourTheme::Light);
-        let files = film.files(theme, None);
+        let mut files = film.files(theme, None);
+        files
+            .comparisons
+            .extend(self.cause.as_ref().map(|it| it.comparison(resolver.figure_language)));
 
-        let has_more = !self.unsearched.is_empty();
+        let judges_fixes = !self.unsearched.is_empty();
+        let has_more = judges_fixes || self.unexplained.is_some();
         let mut warnings = resolver.program_warnings();
         warnings.extend(resolver.line_warnings());
         if !has_more {
@@ -149,12 +172,15 @@ impl TextChecker {
             }
         }
 
-        let tracks = tracks::of_figure(&film, &link, resolver, theme);
+        let safe_run = self.cause.as_ref().map(|cause| &cause.safe_run);
+        let tracks = tracks::of_figure(&film, &link, safe_run, resolver, theme);
         let link = unseal(&files.link);
+        let cause = self.cause.as_ref().map(|shown| shown.cause.text.clone());
         let check = TextCheck {
             warnings: diagnostics(warnings),
-            figure: Some(CheckedFigure { title: film.title, link, files, tracks }),
+            figure: Some(CheckedFigure { title: film.title, link, files, cause, tracks }),
             has_more,
+            judges_fixes,
             ..self.compiled.clone()
         };
         Ok(status::with_result(check, resolver, self.finding.as_ref()))

@@ -62,10 +62,11 @@ pub fn with_result(check: TextCheck, resolver: &Resolver, finding: Option<&Findi
     let language = resolver.language;
     if let Some(error) = &resolver.runtime_error {
         let detail = say!(language, "The figure shows how it happens.", "图中是出错的经过。");
-        return TextCheck { detail, ..with_errors(check, vec![error.clone()], language) };
+        let has_more = check.has_more;
+        return TextCheck { detail, has_more, ..with_errors(check, vec![error.clone()], language) };
     }
     let Some(figure) = &check.figure else { return check };
-    let fixes = of_fixes(&figure.files.what_ifs, language).filter(|_| !check.has_more);
+    let fixes = of_fixes(&figure.files.what_ifs, language).filter(|_| !check.judges_fixes);
     let fixes = fixes.unwrap_or_default();
 
     let status = match (finding, open_at_its_step(&figure.tracks[0].link)) {

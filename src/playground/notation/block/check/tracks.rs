@@ -9,12 +9,14 @@ use bivalent_wire::ColourTheme;
 use bivalent_wire::link::block::KEEP_CAPTIONS;
 use bivalent_wire::link::figure::{Figure, MAX_CAPTION_CHARS};
 use bivalent_wire::link::fragment::LinkEncoding;
+use bivalent_wire::link::what_if::WhatIf;
 use bivalent_wire::worker::check::{CheckedStep, CheckedTrack};
 use std::ops::Range;
 
 pub fn of_figure(
     film: &Film,
     link: &str,
+    safe_run: Option<&WhatIf>,
     resolver: &Resolver,
     theme: ColourTheme,
 ) -> Vec<CheckedTrack> {
@@ -24,6 +26,7 @@ pub fn of_figure(
         marked: film.marked_lines().filter_map(|line| line_in_text(resolver, line)).collect(),
         first: film.first,
         poster: film.poster_file(theme),
+        is_safe_run: false,
         key,
         link,
     };
@@ -36,6 +39,7 @@ pub fn of_figure(
         let key =
             alternative.what_if.settings_name().filter(is_free).unwrap_or(tracks.len().to_string());
         let mut what_if = track(film, Some(key), alternative.link.clone());
+        what_if.is_safe_run = safe_run == Some(&alternative.what_if);
         if Figure::of_link(&alternative.link).captions.is_empty() {
             // Earlier captions are the original's, and one at the end would replace the comparison.
             let own = alternative.what_if.fork + 1..film.last_step();
