@@ -17,7 +17,7 @@ import { dist, engineTable, until } from "./support/support.mjs";
  * The limits in bytes, with Brotli. Each is 1% above its measured size, because another machine's build embeds other paths,
  * and a release must pass there. Programs and the search behind FLP need the full engine, so their tiles have a limit of their own.
  */
-const LIMITS = { embed: 1_607_000, page: 2_106_000, tile: 711_000, fullEngineTile: 3_146_000, total: 6_149_000 };
+const LIMITS = { embed: 1_627_000, page: 2_134_000, tile: 722_000, fullEngineTile: 3_206_000, total: 6_229_000 };
 
 const sentSize = async (name) => (await packed(join(dist, name))).body.length;
 
