@@ -30,7 +30,7 @@ use replay::{Reactions, Replay};
 const MAX_REPLAYS: u32 = 200;
 const MAX_OPERATIONS: u64 = 50_000_000;
 
-/// What a run must satisfy to be safe.
+/// The conditions under which a run counts as safe.
 pub struct Requirement {
     /// The properties that must not be violated.
     properties: Vec<&'static str>,
@@ -91,7 +91,7 @@ pub struct Experiment<'a> {
     requirement: Requirement,
     /// True if a run keeps the program's assumptions.
     is_allowed: &'a dyn Fn(&OpenRun) -> bool,
-    /// What each move does in the counterexample.
+    /// The effects of each move in the counterexample.
     reactions: Reactions,
     replays: u32,
     /// The count of the interpreter's operations at the start.

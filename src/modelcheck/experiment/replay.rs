@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 /// The number of steps for which a run is watched after its last move.
 const MAX_FINISHING_STEPS: u32 = 40;
 
-/// What a process does in one move.
+/// The effects of one move of a process.
 #[derive(Default, PartialEq)]
 pub struct Reaction {
     /// The new values of the variables that change, by their indices.

@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 /// The number of names that an error lists.
 const MAX_LISTED: usize = 20;
 
-/// Something that a figure can hide.
+/// A part of a run that a figure can hide.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Item {
     Process(u32),
